@@ -61,7 +61,7 @@ export type Ending = Pick<TestContext, "after">;
 /** The browser of the run, or one of its own: with `home`, that of a user who has installed authorities there. */
 export async function openBrowser(t: Ending, home?: string): Promise<Browser> {
   const env = home === undefined ? {} : { env: { ...process.env, HOME: home } as Record<string, string> };
-  const browser = (home === undefined ? await sharedBrowser() : undefined) ?? (await chromium.launch({ ...launchOptions, ...env }));
+  const browser = (home === undefined ? await sharedBrowser() : undefined) ?? (await chromium.launch({ ...launchOptions(), ...env }));
   t.after(() => browser.close());
   return browser;
 }

@@ -85,7 +85,7 @@ async function firstSteps(page: Page, address: string, code: string): Promise<vo
 
 const printer = await startFakePrinter();
 await furnishServer(printer.uri);
-const browser = await chromium.launch(launchOptions);
+const browser = await chromium.launch(launchOptions());
 const context = await browser.newContext({ locale: "en-GB", ignoreHTTPSErrors: true, viewport: { width: 1280, height: 800 } });
 const page = await context.newPage();
 page.setDefaultTimeout(patienceMs);

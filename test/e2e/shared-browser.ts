@@ -9,7 +9,8 @@ const picturesVariable = "QUOIN_TEST_PICTURES";
 export const takesPictures = process.env[picturesVariable] !== "none";
 export const withoutPictures: Readonly<Record<string, string>> = { [picturesVariable]: "none" };
 
-export const launchOptions: LaunchOptions = {
+/** Options for Chromium. Its path is looked up at each call: the first run installs it after this file was read. */
+export const launchOptions = (): LaunchOptions => ({
   executablePath: toolPath("chromium-headless-shell") ?? "chromium",
   args: [
     "--no-sandbox",
@@ -21,7 +22,7 @@ export const launchOptions: LaunchOptions = {
     "--disable-sync",
   ],
   headless: true,
-};
+});
 
 export interface SharedBrowser extends AsyncDisposable {
   /** Environment for the processes of the tests. */
@@ -31,7 +32,7 @@ export interface SharedBrowser extends AsyncDisposable {
 /** Without Chromium there is nothing to share: its tests are skipped. */
 export async function shareBrowser(): Promise<SharedBrowser> {
   if (needs("chromium-headless-shell")) return { env: {}, [Symbol.asyncDispose]: async () => {} };
-  const server: BrowserServer = await chromium.launchServer(launchOptions);
+  const server: BrowserServer = await chromium.launchServer(launchOptions());
   return { env: { [variable]: server.wsEndpoint() }, [Symbol.asyncDispose]: () => server.close() };
 }
 

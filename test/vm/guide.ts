@@ -29,7 +29,7 @@ export async function followGuide(site: Site): Promise<void> {
   await clock.sleep(15_000);
   await machine.picture(join(pictures, "vm-first-start.png"));
 
-  const browser = await chromium.launch(launchOptions);
+  const browser = await chromium.launch(launchOptions());
   try {
     const page = await browser.newPage({ viewport: { width: 900, height: 880 }, locale: "en-GB", reducedMotion: "reduce" });
     page.setDefaultTimeout(patienceMs);

@@ -17,7 +17,7 @@ export async function takeFirstPage(site: Site): Promise<void> {
   // The screen is drawn anew every five seconds, and slowly.
   await clock.sleep(15_000);
   await site.machine.picture(`${pictures}/vm-first-start.png`);
-  const browser = await chromium.launch(launchOptions);
+  const browser = await chromium.launch(launchOptions());
   for (const size of ["desk", "phone"] as const) {
     const page = await at(browser, site, size, "/admin");
     await page.getByRole("button").first().waitFor();
@@ -27,7 +27,7 @@ export async function takeFirstPage(site: Site): Promise<void> {
 }
 
 export async function takeUpdates(site: Site): Promise<void> {
-  const browser = await chromium.launch(launchOptions);
+  const browser = await chromium.launch(launchOptions());
   for (const size of ["desk", "phone"] as const) {
     const page = await at(browser, site, size, "/admin/system");
     await page.getByLabel("Login").fill("ada");
