@@ -2,7 +2,7 @@
 import { checkKey, checkWrite } from "./draft.ts";
 import { type Revision, storeLimits, type Transaction } from "./store.ts";
 
-type Read = (key: string) => { readonly value: string; readonly revision: Revision } | undefined;
+type KeyReader = (key: string) => { readonly value: string; readonly revision: Revision } | undefined;
 
 /** Limit of values in a transaction: etcd takes requests below 1.5 MB, with keys and framing. */
 const mostValueBytes = 1_000_000;
@@ -13,14 +13,14 @@ export class Batch {
   /** The last write of each key: one final operation per key. */
   readonly writes = new Map<string, string | undefined>();
   readonly #compares = new Map<string, Revision>();
-  readonly #below: Read;
+  readonly #below: KeyReader;
   #valueBytes = 0;
 
-  constructor(below: Read) {
+  constructor(below: KeyReader) {
     this.#below = below;
   }
 
-  readonly read: Read = (key) => {
+  readonly read: KeyReader = (key) => {
     if (this.writes.size === 0 || !this.writes.has(key)) return this.#below(key);
     const value = this.writes.get(key);
     return value === undefined ? undefined : { value, revision: inThisBatch };

@@ -46,7 +46,7 @@ import {
   restoreBox as restoreInto,
   settle,
   type RestoreState,
-  standingOf,
+  restoreStateOf,
 } from "./restore/index.ts";
 import { systemClock } from "./runtime/clock.ts";
 import { Fault, isFault } from "./runtime/faults.ts";
@@ -99,7 +99,7 @@ export async function startBox(options: BoxOptions, before?: RestartState): Prom
   await makeDirectory(data);
   const lock = locked(data);
   try {
-    const restored = await standingOf(data, before?.restore);
+    const restored = await restoreStateOf(data, before?.restore);
     try {
       return await startOnce(options, before, { restored });
     } catch (error) {

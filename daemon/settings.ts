@@ -32,7 +32,7 @@ const refusedName = "settings.refused.yaml";
 /** Settings that the command line may name. */
 export type Flags = Readonly<Partial<Record<"http" | "https" | "ipp" | "ipps", Listen>>>;
 
-export interface SettingsAsked {
+export interface SettingsSources {
   readonly data: string;
   /** File of --config; never written. */
   readonly file?: string;
@@ -75,11 +75,11 @@ export interface SettingsChange {
 export type SettingsRefusal = Refusal & { readonly misfits?: readonly SettingProblem[] };
 
 /** Each with the file that says so. */
-const misfitsOf = ({ config, written }: LayeredConfig, { judge }: SettingsAsked): string[] =>
+const misfitsOf = ({ config, written }: LayeredConfig, { judge }: SettingsSources): string[] =>
   judge(config).map(({ setting, sentence }) => [written.get(setting)?.file, sentence].filter((part) => part !== undefined).join(": "));
 
 /** Throws Fault config-invalid with every problem and what to do. */
-export async function readSettings(asked: SettingsAsked): Promise<BoxSettings> {
+export async function readSettings(asked: SettingsSources): Promise<BoxSettings> {
   const own = await textOf(join(asked.data, ownName));
   const given = asked.file === undefined ? undefined : await textOf(asked.file);
   if (asked.file !== undefined && given === undefined) throw unreadable(asked.file, "there is no such file");
@@ -116,7 +116,7 @@ export class BoxSettings {
   /** Settings with which the box runs. */
   readonly config: Config;
   readonly undone: string | undefined;
-  readonly #asked: SettingsAsked;
+  readonly #asked: SettingsSources;
   /** The file of --config as it was at the start: what it says now counts from the next one. */
   readonly #given: string | undefined;
   #own: string | undefined;
@@ -126,7 +126,7 @@ export class BoxSettings {
   #last: Promise<unknown> = Promise.resolve();
   readonly #followers: ((changed: readonly string[]) => Promise<unknown>)[] = [];
 
-  constructor(asked: SettingsAsked, loaded: LayeredConfig, { own, given }: Texts) {
+  constructor(asked: SettingsSources, loaded: LayeredConfig, { own, given }: Texts) {
     this.#asked = asked;
     this.#given = given;
     this.#own = own;
@@ -300,7 +300,11 @@ function withValues(before: OwnSettings["values"], typed: SettingsChange["values
   return after;
 }
 
-function layers({ data, file }: Pick<SettingsAsked, "data" | "file">, own: string | undefined, given: string | undefined): SettingsFile[] {
+function layers(
+  { data, file }: Pick<SettingsSources, "data" | "file">,
+  own: string | undefined,
+  given: string | undefined,
+): SettingsFile[] {
   return [
     ...(own === undefined ? [] : [{ text: own, name: join(data, ownName), notes: ownNotes }]),
     ...(file === undefined || given === undefined ? [] : [{ text: given, name: file }]),

@@ -87,10 +87,10 @@ const isOldAt =
   (at: number, keptMs: number): boolean =>
     Math.abs(now - at) >= keptMs;
 
-type Trimmed = Pick<TrimmingParts, "accounting" | "clock">;
+type TrimmingAccess = Pick<TrimmingParts, "accounting" | "clock">;
 
 /** Payments on the web, refunds and orders of the print room that ended some weeks ago. */
-async function trimMoney({ accounting, clock }: Trimmed): Promise<void> {
+async function trimMoney({ accounting, clock }: TrimmingAccess): Promise<void> {
   const isOld = isOldAt(clock.now());
   const breathe = (): Promise<void> => clock.sleep(0);
   const isErased = (id: UserId): boolean => accounting.ask({ name: "user", id })?.erasedAt !== undefined;
@@ -105,7 +105,7 @@ async function trimMoney({ accounting, clock }: Trimmed): Promise<void> {
 }
 
 /** Visits without money, once no payment of theirs can be taken back: first the account, then whose it was. */
-async function trimVisits({ accounting, clock }: Trimmed): Promise<void> {
+async function trimVisits({ accounting, clock }: TrimmingAccess): Promise<void> {
   const now = clock.now();
   const isOld = isOldAt(now);
   const breathe = (): Promise<void> => clock.sleep(0);
@@ -116,5 +116,9 @@ async function trimVisits({ accounting, clock }: Trimmed): Promise<void> {
     return user !== undefined && isOverVisit(user);
   };
   await accounting.trim("/q/account/", isEmpty, breathe);
-  await accounting.trim("/q/user/", (user) => isOverVisit(user) && accounting.ask({ name: "purse", user: user.id }) === undefined, breathe);
+  await accounting.trim(
+    "/q/user/",
+    (user) => isOverVisit(user) && accounting.ask({ name: "user-credit", user: user.id }) === undefined,
+    breathe,
+  );
 }

@@ -41,7 +41,7 @@ export async function startLegacyListener(
 ): Promise<LegacyListener> {
   const { machines, clock, log } = parts;
   const limits = { ...usualLimits, ...parts.limits };
-  const crowd = new ConnectionLimiter(limits.connectionsPerAddress);
+  const limiter = new ConnectionLimiter(limits.connectionsPerAddress);
   const open = new Set<Socket>();
   const serve = async (socket: Socket): Promise<void> => {
     const wire = new LpdConnection(socket, clock, limits.idleMs);
@@ -59,7 +59,7 @@ export async function startLegacyListener(
     socket.on("error", () => undefined); // the reader hears of it
     open.add(socket);
     socket.once("close", () => open.delete(socket));
-    crowd.admit(socket);
+    limiter.admit(socket);
     if (!socket.destroyed) void serve(socket);
   });
   server.maxConnections = limits.connections;

@@ -130,7 +130,7 @@ export function createTerminalService({
     ],
     confirmMessage: async (user, message, by) =>
       (await binding.confirm(user, message, by)) ?? accounting.propose({ name: "confirm-message", user, message, by }),
-    purse: (user) => accounting.ask({ name: "purse", user }),
+    userCredit: (user) => accounting.ask({ name: "user-credit", user }),
     release: async ({ said, at, ...request }) => {
       const printer = accounting.ask({ name: "printer", printer: request.printer });
       if (printer?.pinNeeded && typed.get(at.terminal) !== at.user) return refuse("pin-needed", { name: displayName(printer) });
@@ -184,8 +184,11 @@ function sharedBy(accounting: Accounting, user: UserId, owner: UserId | undefine
 /** Another's job, with its owner's name and credit: the owner pays. */
 function owned(accounting: Accounting, job: Job): ListedJob {
   const owner = job.sender.user && accounting.ask({ name: "user", id: job.sender.user });
-  const purse = job.sender.user && accounting.ask({ name: "purse", user: job.sender.user });
-  return { ...job, owner: { name: owner ? owner.name : job.sender.named, ...(purse?.limited ? { limit: purse.spendable } : {}) } };
+  const userCredit = job.sender.user && accounting.ask({ name: "user-credit", user: job.sender.user });
+  return {
+    ...job,
+    owner: { name: owner ? owner.name : job.sender.named, ...(userCredit?.limited ? { limit: userCredit.spendable } : {}) },
+  };
 }
 
 /** Jobs of the queues that print at one of the terminal's printers. */

@@ -1,5 +1,5 @@
 // Reports about printers and boxes, from the alerts in the ledger.
-import { type AlertCause, type AlertDevice, type AlertsAsked, type AlertsCovered, noAlerts } from "../domain/alert.ts";
+import { type AlertCause, type AlertDevice, type AlertQuery, type AlertCoverage, noAlerts } from "../domain/alert.ts";
 import { defined } from "../domain/defined.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
 import { alertsTable, type DeviceLine, operationsTable } from "../reports/devices.ts";
@@ -24,7 +24,7 @@ export async function deviceReport(
   deps: Deps,
   parts: TableParts,
   query: DeviceReportQuery,
-  period: Pick<AlertsAsked, "from" | "to" | "upTo">,
+  period: Pick<AlertQuery, "from" | "to" | "upTo">,
 ): Promise<ReportTable | Refusal> {
   const device = deviceOf(deps, query);
   if (isRefusal(device)) return device;
@@ -68,7 +68,7 @@ function deviceOf({ accounting }: Deps, { printer, box }: DeviceReportQuery): Al
 }
 
 /** Says from when on alerts are known, where the period begins before. */
-function withNote({ zone }: Deps, parts: TableParts, { from }: AlertsAsked, { knownSince }: AlertsCovered): TableParts {
+function withNote({ zone }: Deps, parts: TableParts, { from }: AlertQuery, { knownSince }: AlertCoverage): TableParts {
   if (knownSince === undefined || knownSince <= from) return parts;
   return { ...parts, missing: [say(parts.language, "report.since", { day: formatDay(parts.language, knownSince, zone) })] };
 }

@@ -113,7 +113,7 @@ const mostLeavers = 1_000;
 function leavers({ accounting }: Deps): LeaverView[] {
   const { users } = accounting.ask({ name: "people", sort: "login", down: false, words: [], closed: true, limit: mostLeavers });
   return users.flatMap(({ id, login, name, department }): LeaverView[] => {
-    const { own = 0 } = accounting.ask({ name: "purse", user: id as UserId }) ?? {};
+    const { own = 0 } = accounting.ask({ name: "user-credit", user: id as UserId }) ?? {};
     return own > 0 ? [{ id, login, name, ...(department === undefined ? {} : { department }), amount: own }] : [];
   });
 }

@@ -93,6 +93,6 @@ export const stateOf = (conditions: readonly PrinterCondition[], printer: Printe
 
 /** Amount that a user's credit lacks of a price, if any. */
 export function missingOf(deps: Deps, user: UserId | undefined, total: Money): { missing?: number } {
-  const purse = user === undefined ? undefined : deps.accounting.ask({ name: "purse", user });
-  return purse?.limited && total > purse.spendable ? { missing: total - purse.spendable } : {};
+  const userCredit = user === undefined ? undefined : deps.accounting.ask({ name: "user-credit", user });
+  return userCredit?.limited && total > userCredit.spendable ? { missing: total - userCredit.spendable } : {};
 }

@@ -22,7 +22,7 @@ import { sentence } from "../words/refusals.ts";
 import { standstillSentence } from "../words/standstill.ts";
 import type { JobMoney, JobView, jobRoutes } from "./contract/jobs.ts";
 import type { Deps } from "./deps.ts";
-import type { EndedJobsAsked } from "../books/index.ts";
+import type { EndedJobsQuery } from "../books/index.ts";
 import type { Call, Handlers } from "./handler.ts";
 import { deleteSoon, isToBeDeleted, keepJob, stopJob } from "./job-stop.ts";
 import { boxOf, endedByNumber, type JobRef, jobId, liveJob, unknownJob } from "./job-refs.ts";
@@ -170,7 +170,7 @@ export function moneyOf(deps: Deps, reservation: ReservationId | undefined): Job
   };
 }
 
-type JobsAsked = Call<(typeof jobRoutes)["GET /api/v1/jobs"]>["query"];
+type JobsQuery = Call<(typeof jobRoutes)["GET /api/v1/jobs"]>["query"];
 type JobColumn = "number" | "title" | "user" | "state" | "queue" | "since";
 
 function liveColumns(deps: Deps): ListSource<Job, JobColumn> {
@@ -194,8 +194,8 @@ function liveColumns(deps: Deps): ListSource<Job, JobColumn> {
 /** Out of the books, newest first: to sort all that was ever printed in another way is a report. */
 async function endedJobs(
   deps: Deps,
-  { sort, search, after, limit, from, to, state, printer, printed, saved, ...query }: JobsAsked,
-  whose: Pick<EndedJobsAsked, "user" | "review">,
+  { sort, search, after, limit, from, to, state, printer, printed, saved, ...query }: JobsQuery,
+  whose: Pick<EndedJobsQuery, "user" | "review">,
 ) {
   if (sort !== "since") return refuse("bad-input", { field: "sort", detail: "ended" });
   await deps.books.caughtUp();

@@ -79,7 +79,7 @@ const directoryOf = ({ accounting }: Deps, { password, sources = [] }: User): So
     : sources.map(({ name }) => accounting.ask({ name: "source", source: name })).find((source) => source?.kind === "directory");
 
 function meView(deps: Deps, user: User): MeView {
-  const purse = deps.accounting.ask({ name: "purse", user: user.id });
+  const userCredit = deps.accounting.ask({ name: "user-credit", user: user.id });
   const { login, name, limited, release, department, language } = user;
   return {
     login,
@@ -94,10 +94,10 @@ function meView(deps: Deps, user: User): MeView {
     pin: user.pin !== undefined,
     documentBytes: deps.documentBytes,
     documentFormats: [...deps.documentFormats],
-    balance: purse?.balance ?? 0,
-    reserved: purse?.reserved ?? 0,
-    spendable: purse?.spendable ?? 0,
-    ...creditParts(purse),
+    balance: userCredit?.balance ?? 0,
+    reserved: userCredit?.reserved ?? 0,
+    spendable: userCredit?.spendable ?? 0,
+    ...creditParts(userCredit),
   };
 }
 

@@ -150,7 +150,7 @@ function headsOf(deps: Deps): Recipient[] {
   });
 }
 
-interface ContentAsked extends MailedPeriod {
+interface ContentQuery extends MailedPeriod {
   readonly department: string;
   readonly language: Language;
   readonly site: string;
@@ -159,7 +159,7 @@ interface ContentAsked extends MailedPeriod {
 async function contentOf(
   deps: Deps,
   { report, span, as }: ReportMail,
-  { first, after, department, language, site }: ContentAsked,
+  { first, after, department, language, site }: ContentQuery,
 ): Promise<{ readonly content: Omit<Mail, "to">; readonly upTo: number } | Refusal> {
   const period = { from: first, to: lastDay(span, first) };
   const found = await longReport(deps, report, { ...period, ...(department === "" ? {} : { department }) }, language, after);

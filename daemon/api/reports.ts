@@ -8,9 +8,9 @@ import {
   isDeviceReport,
   isJobReport,
   type JobReportName,
-  type LateAsked,
+  type LateRowsQuery,
   noSums,
-  type ReportAsked,
+  type SumsQuery,
   type ReportKey,
   type ReportName,
 } from "../domain/report.ts";
@@ -92,7 +92,7 @@ export async function reportTable(
       ? shortened(statementOf(deps, parts, found), query.limit)
       : refuse("bad-input", { field: "user", detail: "too-short", n: 1 });
   const asked = { from, to, ...(upTo === undefined ? {} : { upTo }) };
-  const lateOf = (last: number): LateAsked | undefined =>
+  const lateOf = (last: number): LateRowsQuery | undefined =>
     after === undefined ? undefined : { before: from, after, upTo: last, ...defined({ department: only.department }) };
   if (name === "transactions") {
     const { department, ...others } = only;
@@ -173,7 +173,7 @@ function periodOf(deps: Deps, name: ReportName, { from, to }: ReportQuery): Peri
   return { from: from ?? (days === undefined ? `${last.slice(0, 7)}-01` : addDays(last, 1 - days)), to: last };
 }
 
-const momentsOf = ({ zone }: Deps, { from, to }: Period): Pick<ReportAsked, "from" | "to"> => ({
+const momentsOf = ({ zone }: Deps, { from, to }: Period): Pick<SumsQuery, "from" | "to"> => ({
   from: beginningOf(from, zone),
   // A day has 25 hours at most: the noon after it is in the next one.
   to: beginningOf(dayAt(beginningOf(to, zone) + dayMs * 1.5, zone), zone),
@@ -187,9 +187,9 @@ const dayIn =
 
 async function jobTable(
   deps: Deps,
-  { lateOf, ...parts }: TableParts & { readonly name: JobReportName; readonly lateOf: (last: number) => LateAsked | undefined },
+  { lateOf, ...parts }: TableParts & { readonly name: JobReportName; readonly lateOf: (last: number) => LateRowsQuery | undefined },
   { by: asked, below, limit = Number.MAX_SAFE_INTEGER, skip }: ReportQuery,
-  wanted: Omit<ReportAsked, "by">,
+  wanted: Omit<SumsQuery, "by">,
 ): Promise<ReportTable | Refusal> {
   const usual = reports[parts.name];
   if (asked !== undefined && asked !== usual.by && !usual.byAny) return refuse("bad-input", { field: "by" });

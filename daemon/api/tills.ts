@@ -54,7 +54,7 @@ export const tillHandlers: Handlers<typeof cashDeskRoutes> = {
     const found = owner ? [owner] : accounting.ask(asked).users;
     return {
       people: found.map((user) => ({
-        ...{ login: user.login, name: user.name, spendable: accounting.ask({ name: "purse", user: user.id })?.spendable ?? 0 },
+        ...{ login: user.login, name: user.name, spendable: accounting.ask({ name: "user-credit", user: user.id })?.spendable ?? 0 },
         ...defined({ department: user.department }),
       })),
     };

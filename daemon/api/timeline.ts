@@ -11,7 +11,7 @@ import { sentence } from "../words/refusals.ts";
 import type { TimelineEntry, timelineRoutes } from "./contract/timeline.ts";
 import { reasonOf } from "./credit-parts.ts";
 import type { Deps } from "./deps.ts";
-import type { TimelineAsked, TimelineRow } from "../books/index.ts";
+import type { TimelineQuery, TimelineRow } from "../books/index.ts";
 import type { Handlers } from "./handler.ts";
 import { boxOf } from "./job-refs.ts";
 import { isToBeDeleted } from "./job-stop.ts";
@@ -36,9 +36,14 @@ export const timelineHandlers: Handlers<typeof timelineRoutes> = {
     }),
 };
 
-type Narrowed = Pick<TimelineAsked, "from" | "to" | "state" | "printer">;
+type TimelineFilter = Pick<TimelineQuery, "from" | "to" | "state" | "printer">;
 
-function liveEntries(deps: Deps, user: User, { from = 0, to = Number.MAX_SAFE_INTEGER, state, printer }: Narrowed, language: Language) {
+function liveEntries(
+  deps: Deps,
+  user: User,
+  { from = 0, to = Number.MAX_SAFE_INTEGER, state, printer }: TimelineFilter,
+  language: Language,
+) {
   return deps.accounting
     .ask({ name: "jobs", user: user.id })
     .filter(({ createdAt }) => createdAt >= from && createdAt < to)
@@ -89,8 +94,8 @@ const lackSentence = ({ currency }: Deps, language: Language, amount: number): s
 
 /** Amount by which a price exceeds the credit now. */
 function missing({ accounting }: Deps, user: User, price = 0): number {
-  const purse = accounting.ask({ name: "purse", user: user.id });
-  return purse?.limited ? Math.max(0, price - purse.spendable) : 0;
+  const userCredit = accounting.ask({ name: "user-credit", user: user.id });
+  return userCredit?.limited ? Math.max(0, price - userCredit.spendable) : 0;
 }
 
 function entryOf(deps: Deps, user: User, { row }: TimelineRow, language: Language): TimelineEntry {

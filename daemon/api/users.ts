@@ -219,7 +219,7 @@ function profileView({ accounting }: Deps, user: User): Partial<UserView> {
 }
 
 export function userView(deps: Deps, user: User): UserView {
-  const purse = deps.accounting.ask({ name: "purse", user: user.id });
+  const userCredit = deps.accounting.ask({ name: "user-credit", user: user.id });
   return {
     id: user.id,
     login: user.login,
@@ -242,10 +242,10 @@ export function userView(deps: Deps, user: User): UserView {
     ...(deps.secondFactors.isOn(user.id) ? { secondFactor: true } : {}),
     closed: user.closed,
     version: user.version ?? 1,
-    balance: purse?.balance ?? 0,
-    reserved: purse?.reserved ?? 0,
-    spendable: purse?.spendable ?? 0,
-    ...creditParts(purse),
+    balance: userCredit?.balance ?? 0,
+    reserved: userCredit?.reserved ?? 0,
+    spendable: userCredit?.spendable ?? 0,
+    ...creditParts(userCredit),
     overdraft: user.overdraft ?? 0,
   };
 }

@@ -1,28 +1,28 @@
 // Alerts of printers and boxes in a period: each one, or their sums by device.
-import { type Alert, type AlertCause, type AlertsAsked, type AlertsCovered, byDevice, type DeviceAlerts } from "../domain/alert.ts";
+import { type Alert, type AlertCause, type AlertQuery, type AlertCoverage, byDevice, type DeviceAlerts } from "../domain/alert.ts";
 import { defined } from "../domain/defined.ts";
 import type { BooksFile } from "./books.ts";
 
-export interface AlertsFound extends AlertsCovered {
+export interface AlertPage extends AlertCoverage {
   /** Newest first. */
   readonly alerts: readonly Alert[];
   /** Number of all that there are. */
   readonly count: number;
 }
 
-export interface DeviceAlertsFound extends AlertsCovered {
+export interface DeviceAlertSums extends AlertCoverage {
   readonly devices: readonly DeviceAlerts[];
 }
 
 /** `limit`: alerts, the newest. */
-export function alerts(books: BooksFile, asked: AlertsAsked, limit: number): AlertsFound {
+export function alerts(books: BooksFile, asked: AlertQuery, limit: number): AlertPage {
   const covered = coveredBy(books, asked);
   const found = read(books, asked, covered.upTo);
   return { ...covered, alerts: found.slice(0, limit), count: found.length };
 }
 
 /** `now`: end of those that go on. */
-export function deviceAlerts(books: BooksFile, asked: AlertsAsked, now: number): DeviceAlertsFound {
+export function deviceAlerts(books: BooksFile, asked: AlertQuery, now: number): DeviceAlertSums {
   const covered = coveredBy(books, asked);
   // The same on every box: what went on at the row that was asked for is as long as it was then.
   const to = Math.min(asked.to, asked.upTo === undefined ? now : covered.at);
@@ -41,7 +41,7 @@ function chargedAlone(
   books: BooksFile,
   box: string,
   found: readonly Alert[],
-  { from, to, upTo }: Required<Pick<AlertsAsked, "from" | "to" | "upTo">>,
+  { from, to, upTo }: Required<Pick<AlertQuery, "from" | "to" | "upTo">>,
 ): number {
   const sum = books.guard(() =>
     books.database.prepare(
@@ -54,7 +54,7 @@ function chargedAlone(
     .reduce((all, { since, until = to }) => all + Number(sum.get(Math.max(since, from), Math.min(until, to), upTo, box)?.["charged"]), 0);
 }
 
-function read(books: BooksFile, { from, to, device, cause }: AlertsAsked, upTo: number): Alert[] {
+function read(books: BooksFile, { from, to, device, cause }: AlertQuery, upTo: number): Alert[] {
   const narrowed = [...(device ? ["kind = :kind AND name = :name"] : []), ...(cause === undefined ? [] : ["cause = :cause"])];
   const rows = books.guard(() =>
     books.database
@@ -75,7 +75,7 @@ function read(books: BooksFile, { from, to, device, cause }: AlertsAsked, upTo: 
   }));
 }
 
-function coveredBy(books: BooksFile, { upTo = Number.MAX_SAFE_INTEGER }: AlertsAsked): AlertsCovered {
+function coveredBy(books: BooksFile, { upTo = Number.MAX_SAFE_INTEGER }: AlertQuery): AlertCoverage {
   const first = (sql: string): Record<string, unknown> | undefined => books.guard(() => books.database.prepare(sql).get(upTo));
   const last = first("SELECT seq, at FROM row WHERE seq <= ? ORDER BY seq DESC LIMIT 1");
   // Alerts are kept since the facts of jobs are.

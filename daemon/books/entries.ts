@@ -3,7 +3,7 @@ import type { RowId } from "../domain/ids.ts";
 import type { MoneyRow } from "../domain/ledger.ts";
 import type { BooksFile } from "./books.ts";
 
-export interface EntriesAsked {
+export interface EntriesQuery {
   /** ms since 1970; from it on, and before `to`. */
   readonly from?: number;
   readonly to?: number;
@@ -31,7 +31,7 @@ const slice = 2_000;
 /** undefined: time for others. */
 export function* entries(
   books: BooksFile,
-  { from = 0, to = Number.MAX_SAFE_INTEGER, kind, before = books.rows + 1 }: EntriesAsked,
+  { from = 0, to = Number.MAX_SAFE_INTEGER, kind, before = books.rows + 1 }: EntriesQuery,
 ): Generator<Entry | undefined> {
   const select = books.guard(() =>
     books.database.prepare(

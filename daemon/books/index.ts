@@ -3,14 +3,14 @@ import type { AccountId, BoxId, CommandId, JobId, RowId, TillName } from "../dom
 import type { JobRow, MoneyRow, Row, TillRow } from "../domain/ledger.ts";
 import { BooksFile } from "./books.ts";
 import type { Takings } from "./days.ts";
-import { type EntriesAsked, type Entry, entries, entry } from "./entries.ts";
+import { type EntriesQuery, type Entry, entries, entry } from "./entries.ts";
 import {
   type AccountSum,
   type ArchiveRow,
   archiveRows,
   type ArchiveSpan,
   archiveSpan,
-  type EndedJobsAsked,
+  type EndedJobsQuery,
   balances,
   hasMoney,
   hashOf,
@@ -23,9 +23,9 @@ import {
   storedRows,
   type StatementOptions,
   tillRows,
-  type TillRowsAsked,
+  type TillRowsQuery,
 } from "./queries.ts";
-import type { TimelineAsked, TimelineRow } from "./timeline.ts";
+import type { TimelineQuery, TimelineRow } from "./timeline.ts";
 import { type PauseBetweenSlices, type Verification, type VerifiedBooks, verify, verifyGently } from "./verify.ts";
 
 export { Keeper, type Outbox } from "./keeper.ts";
@@ -34,7 +34,7 @@ export { namelessAct } from "./personal-words.ts";
 export { Reading, type Searches } from "./reading.ts";
 export { Verifier } from "./verifier.ts";
 export { inAccountOrder } from "./waiting-rows.ts";
-export type { AccountSum, ArchiveRow, EndedJobsAsked, Entry, StatementOptions, Takings, TimelineAsked, TimelineRow, Verification };
+export type { AccountSum, ArchiveRow, EndedJobsQuery, Entry, StatementOptions, Takings, TimelineQuery, TimelineRow, Verification };
 
 export interface Books {
   readonly rows: number;
@@ -50,7 +50,7 @@ export interface Books {
   /** Newest first. */
   statement(account: AccountId, options: StatementOptions): readonly MoneyRow[];
   /** Rows of a till, the last first. */
-  tillRows(till: TillName, asked: TillRowsAsked): readonly (MoneyRow | TillRow)[];
+  tillRows(till: TillName, asked: TillRowsQuery): readonly (MoneyRow | TillRow)[];
   /** Rows of a year: from `from` on, before `to`. */
   archive(from: number, to: number, year: string): ArchiveSpan;
   archiveRows(first: number, last: number): Iterable<ArchiveRow>;
@@ -58,7 +58,7 @@ export interface Books {
   /** Says whether any amount was ever booked. */
   hasMoney(): boolean;
   /** Newest first; undefined: time for others. */
-  entries(asked: EntriesAsked): Iterable<Entry | undefined>;
+  entries(asked: EntriesQuery): Iterable<Entry | undefined>;
   entry(id: RowId): Entry | undefined;
   /** The rows a command left, for ever. */
   findCommand(id: CommandId): readonly Row[];

@@ -124,7 +124,7 @@ export function statement(
   return found.map(({ json }) => books.row(json) as MoneyRow);
 }
 
-export interface TillRowsAsked {
+export interface TillRowsQuery {
   /** Only counts and closings. */
   readonly closings: boolean;
   readonly before?: RowId;
@@ -132,7 +132,7 @@ export interface TillRowsAsked {
 }
 
 /** Rows of a till, the last first. */
-export function tillRows(books: BooksFile, till: TillName, { closings, before, limit }: TillRowsAsked): (MoneyRow | TillRow)[] {
+export function tillRows(books: BooksFile, till: TillName, { closings, before, limit }: TillRowsQuery): (MoneyRow | TillRow)[] {
   const only = closings ? "AND kind = 'till' AND json_extract(json, '$.till.act') IN ('counted', 'closing')" : "";
   const found = books.guard(() =>
     books.database
@@ -168,7 +168,7 @@ const looked = [`'${refundOf("" as ReservationId)}' || row.reservation`, `'${app
 /** Condition on a row: its user is in the list that is given as JSON. */
 export const ofUsers = "json_extract(json, '$.user') IN (SELECT value FROM json_each(?))";
 
-export interface EndedJobsAsked {
+export interface EndedJobsQuery {
   readonly user?: UserId;
   /** Only jobs of these people. */
   readonly users?: readonly UserId[];
@@ -201,7 +201,7 @@ export interface EndedJobs {
 }
 
 /** Condition on the facts of jobs for reports, with its values. undefined: any job. */
-function factsAre({ facts = {}, saved }: Pick<EndedJobsAsked, "facts" | "saved">): readonly [string, ...string[]] | undefined {
+function factsAre({ facts = {}, saved }: Pick<EndedJobsQuery, "facts" | "saved">): readonly [string, ...string[]] | undefined {
   const values: string[] = [];
   const where = Object.entries(facts).map(([fact, value]) => {
     if (value === "") return fact === "group" ? "groups = '[]'" : `${fact} IS NULL`;
@@ -213,7 +213,7 @@ function factsAre({ facts = {}, saved }: Pick<EndedJobsAsked, "facts" | "saved">
   return where.length === 0 ? undefined : [`seq IN (SELECT seq FROM job_report WHERE ${where.join(" AND ")})`, ...values];
 }
 
-export function endedJobs(books: BooksFile, asked: EndedJobsAsked): EndedJobs {
+export function endedJobs(books: BooksFile, asked: EndedJobsQuery): EndedJobs {
   const { user, users, review = false, since = 0, to, end, printer, printed, search, before, limit } = asked;
   // "+": by the jobs' own indexes; that of all times would lead through every row since then.
   const where = ["kind = 'job'", ...(since > 0 ? ["+at >= ?"] : [])];

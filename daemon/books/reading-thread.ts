@@ -1,7 +1,7 @@
 // The worker thread of `daemon/books/reading.ts`: answers one question after the other, from the same file as the keeper writes.
 import { dirname, join } from "node:path";
 import { parentPort, workerData } from "node:worker_threads";
-import type { ReportAsked, ReportResult, TransactionsAsked } from "../domain/report.ts";
+import type { SumsQuery, ReportResult, TransactionsQuery } from "../domain/report.ts";
 import { isFault } from "../runtime/faults.ts";
 import { alerts, deviceAlerts } from "./alerts.ts";
 import { BooksFile } from "./books.ts";
@@ -13,8 +13,8 @@ import { lastPrints, lateJobs, lateMovements, report as readReport, transactions
 import { ruleTrial } from "./rule-trial.ts";
 import { timeline } from "./timeline.ts";
 
-const report = (books: BooksFile, asked: ReportAsked): ReportResult => fromSums((kept) => kept.report(asked)) ?? readReport(books, asked);
-const transactions = (books: BooksFile, asked: TransactionsAsked): ReportResult =>
+const report = (books: BooksFile, asked: SumsQuery): ReportResult => fromSums((kept) => kept.report(asked)) ?? readReport(books, asked);
+const transactions = (books: BooksFile, asked: TransactionsQuery): ReportResult =>
   fromSums((kept) => kept.transactions(asked)) ?? readTransactions(books, asked);
 
 const questions = {

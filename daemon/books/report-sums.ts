@@ -5,13 +5,13 @@ import { DatabaseSync } from "node:sqlite";
 import { dateOf, momentOf } from "../runtime/clock.ts";
 import {
   noSums,
-  type ReportAsked,
+  type SumsQuery,
   type ReportKey,
   reportKeys,
   type ReportLine,
   type ReportResult,
   type ReportSums,
-  type TransactionsAsked,
+  type TransactionsQuery,
 } from "../domain/report.ts";
 import {
   added,
@@ -99,7 +99,7 @@ export class ReportSumsFile {
   }
 
   /** The lines of the last report stay in a table, in their order: a file reads them page by page. */
-  report({ most, skip = 0, ...asked }: ReportAsked): ReportResult {
+  report({ most, skip = 0, ...asked }: SumsQuery): ReportResult {
     const last = this.catchUp();
     const upTo = Math.min(last, asked.upTo ?? last);
     const id = JSON.stringify({ ...asked, upTo });
@@ -111,7 +111,7 @@ export class ReportSumsFile {
     return { ...this.#page(most, skip), total, unknown: notKnown, upTo };
   }
 
-  transactions(asked: TransactionsAsked): ReportResult {
+  transactions(asked: TransactionsQuery): ReportResult {
     const last = this.catchUp();
     const upTo = Math.min(last, asked.upTo ?? last);
     const isKept = upTo === last && asked.users === undefined && asked.department === undefined;
@@ -122,7 +122,7 @@ export class ReportSumsFile {
   }
 
   /** Puts the lines into the table `found`. `isKept`: the sums of months answer it. */
-  #find(asked: ReportAsked, isKept: boolean): Pick<ReportResult, "total" | "unknown"> {
+  #find(asked: SumsQuery, isKept: boolean): Pick<ReportResult, "total" | "unknown"> {
     const { database } = this.#books;
     const range = rangeOf(asked);
     this.#add(isKept ? asked.by : undefined, range, (edge) => jobLines(this.#books, asked, edge));

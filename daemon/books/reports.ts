@@ -4,19 +4,19 @@ import type { PrinterName } from "../domain/ids.ts";
 import {
   byPages,
   isShown,
-  type LateAsked,
+  type LateRowsQuery,
   noSums,
-  type ReportAsked,
+  type SumsQuery,
   reportKeys,
   type ReportLine,
   type ReportResult,
   type ReportSums,
-  type TransactionsAsked,
+  type TransactionsQuery,
 } from "../domain/report.ts";
 import { type SavingCause, savingCauses } from "../domain/saving.ts";
 import type { BooksFile } from "./books.ts";
 
-type ReportFilter = Pick<ReportAsked, "only" | "users" | "departments">;
+type ReportFilter = Pick<SumsQuery, "only" | "users" | "departments">;
 
 /** The tables of a ledger, in whichever file they are read. */
 export type LedgerTables = Pick<BooksFile, "database" | "guard">;
@@ -66,7 +66,7 @@ export interface RowRange {
   readonly upTo: number;
 }
 
-export const rangeOf = ({ from, to, upTo = Number.MAX_SAFE_INTEGER }: TransactionsAsked): RowRange => ({ from, to, after: 0, upTo });
+export const rangeOf = ({ from, to, upTo = Number.MAX_SAFE_INTEGER }: TransactionsQuery): RowRange => ({ from, to, after: 0, upTo });
 
 /** Calls `act` while the facts of these rows stand in a table of their own: several sums of them read each row once. */
 export function withFacts(books: LedgerTables, range: RowRange, act: () => void): void {
@@ -76,7 +76,7 @@ export function withFacts(books: LedgerTables, range: RowRange, act: () => void)
 }
 
 /** One after the other: what SQLite gives for all of fifty thousand people would fill the thread. `range` absent: of the table that {@link withFacts} made. */
-export function* jobLines(books: LedgerTables, asked: ReportFilter & Pick<ReportAsked, "by">, range?: RowRange): Generator<ReportLine> {
+export function* jobLines(books: LedgerTables, asked: ReportFilter & Pick<SumsQuery, "by">, range?: RowRange): Generator<ReportLine> {
   const { by } = asked;
   const { where, given } = filterOf(asked);
   const [column, table] =
@@ -101,7 +101,7 @@ export function jobTotal(books: LedgerTables, asked: ReportFilter, range?: RowRa
 export const isSomething = (line: ReportSums): boolean => fields.some((field) => line[field] !== 0);
 
 /** Values of a statement that reads what some people or departments did. */
-const givenBy = ({ users, departments }: Pick<ReportAsked, "users" | "departments">) =>
+const givenBy = ({ users, departments }: Pick<SumsQuery, "users" | "departments">) =>
   users ? { users: JSON.stringify(users), departments: JSON.stringify(departments ?? []) } : {};
 
 /** Condition for it: `user` and `unit` are the columns. */
@@ -129,7 +129,7 @@ export const isNarrowed = ({ only = {}, users }: ReportFilter): boolean =>
   users !== undefined || Object.values(only).some((value) => value !== undefined);
 
 /** Reads every row of the period; `daemon/books/report-sums.ts` answers the same from sums that it keeps. */
-export const report = (books: BooksFile, asked: ReportAsked): ReportResult =>
+export const report = (books: BooksFile, asked: SumsQuery): ReportResult =>
   books.guard(() => {
     const range = rangeOf(asked);
     return {
@@ -143,7 +143,7 @@ export const report = (books: BooksFile, asked: ReportAsked): ReportResult =>
 /** Some lines, those with the most pages first; the lines after them in one sum. */
 function pageOf(
   lines: readonly ReportLine[],
-  { most, skip = 0 }: Pick<ReportAsked, "most" | "skip">,
+  { most, skip = 0 }: Pick<SumsQuery, "most" | "skip">,
 ): Pick<ReportResult, "lines" | "others"> {
   if (most === undefined) return { lines };
   const sorted = lines.filter(isShown).toSorted(byPages);
@@ -174,7 +174,7 @@ export function unknown(books: LedgerTables, range: RowRange, by: FoundBy = "at"
 /** Lines such as `top-up cash`: the kind, and the account on the other side. */
 export function moneyLines(
   books: LedgerTables,
-  { users, departments, department }: Pick<TransactionsAsked, "users" | "departments" | "department">,
+  { users, departments, department }: Pick<TransactionsQuery, "users" | "departments" | "department">,
   range: RowRange,
   by: FoundBy = "at",
 ): ReportLine[] {
@@ -191,24 +191,24 @@ export function moneyLines(
   return found.map(lineIn);
 }
 
-export const transactions = (books: BooksFile, asked: TransactionsAsked): ReportResult =>
+export const transactions = (books: BooksFile, asked: TransactionsQuery): ReportResult =>
   books.guard(() => {
     const range = rangeOf(asked);
     const lines = moneyLines(books, asked, range);
     return { lines, total: added(lines), unknown: noSums, upTo: Math.min(range.upTo, lastRow(books)) };
   });
 
-const lateRange = ({ before, after, upTo }: LateAsked): RowRange => ({ from: 0, to: before, after, upTo });
+const lateRange = ({ before, after, upTo }: LateRowsQuery): RowRange => ({ from: 0, to: before, after, upTo });
 
 /** Jobs and refunds that an earlier report lacked. */
-export const lateJobs = (books: BooksFile, asked: LateAsked): ReportSums =>
+export const lateJobs = (books: BooksFile, asked: LateRowsQuery): ReportSums =>
   books.guard(() => {
     const only = asked.department === undefined ? {} : { department: asked.department };
     return jobTotal(books, { only }, lateRange(asked), "seq");
   });
 
 /** Movements of money that an earlier report lacked. */
-export const lateMovements = (books: BooksFile, asked: LateAsked): ReportSums =>
+export const lateMovements = (books: BooksFile, asked: LateRowsQuery): ReportSums =>
   books.guard(() =>
     added(moneyLines(books, asked.department === undefined ? {} : { department: asked.department }, lateRange(asked), "seq")),
   );

@@ -1,13 +1,13 @@
 // Reads the prints that a new rule is tried on, newest first.
 import type { JobRow } from "../domain/ledger.ts";
-import { type RuleTrial, type TrialAsked, tryRule } from "../domain/rule-trial.ts";
+import { type RuleTrial, type TrialQuery, tryRule } from "../domain/rule-trial.ts";
 import type { BooksFile } from "./books.ts";
 
 /** Prints that are read: some seconds. More are a month of a large university, whose newest say enough. */
 const mostRead = 200_000;
 
 /** `from`: ms since 1970. */
-export const ruleTrial = (books: BooksFile, asked: TrialAsked, from: number): RuleTrial =>
+export const ruleTrial = (books: BooksFile, asked: TrialQuery, from: number): RuleTrial =>
   books.guard(() => {
     const rows = books.database
       .prepare(

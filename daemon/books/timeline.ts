@@ -3,7 +3,7 @@ import { type PrinterName, type UserId, userAccount } from "../domain/ids.ts";
 import type { AttemptRow, JobEnd, JobRow, MoneyRow, TimelineState } from "../domain/ledger.ts";
 import type { BooksFile } from "./books.ts";
 
-export interface TimelineAsked {
+export interface TimelineQuery {
   readonly user: UserId;
   /** ms since 1970; from it on, and before `to`. */
   readonly from?: number;
@@ -42,7 +42,7 @@ const byHand = "IN ('top-up', 'refund', 'adjustment')";
 const isEnd = (state: TimelineState): state is JobEnd => state in endedAs;
 
 /** Reads each kind of row by its own index and merges them. */
-export function timeline(books: BooksFile, asked: TimelineAsked): TimelineRow[] {
+export function timeline(books: BooksFile, asked: TimelineQuery): TimelineRow[] {
   const { user, from = 0, to = Number.MAX_SAFE_INTEGER, before = Number.MAX_SAFE_INTEGER, state, printer, limit } = asked;
   const found: TimelineRow[] = [];
   const look = (sql: string, ...values: (string | number)[]): void => {

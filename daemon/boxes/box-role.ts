@@ -12,7 +12,7 @@ export interface KnownBox {
   readonly fingerprints: readonly string[];
 }
 
-export interface EtcdPlace {
+export interface EtcdRole {
   /** Names of members and where they hear each other; what etcd is started with the first time. */
   readonly members: Readonly<Record<string, string>>;
   readonly joins: boolean;
@@ -35,7 +35,7 @@ export interface StoredRole {
   readonly incarnation?: string;
   /** Author of the request. */
   readonly by?: Actor;
-  readonly etcd?: EtcdPlace;
+  readonly etcd?: EtcdRole;
   readonly boxes: readonly KnownBox[];
 }
 

@@ -13,7 +13,7 @@ import { keys } from "../state/keys.ts";
 /** Time in which a person who upgrades sees whether everything works. */
 const mayGoBackMs = 10 * 60_000;
 
-interface Upgrading {
+interface UpgradeParts {
   readonly box: BoxId;
   readonly accounting: Pick<Accounting, "ask" | "propose">;
   /** Commands are decided on this box now. */
@@ -23,7 +23,7 @@ interface Upgrading {
 }
 
 /** To be called every now and then. */
-export function endingUpgrades({ box, accounting, decides, clock, log }: Upgrading): () => Promise<void> {
+export function endingUpgrades({ box, accounting, decides, clock, log }: UpgradeParts): () => Promise<void> {
   let since: number | undefined;
   return async () => {
     const { newest, late } = upgradeOf(accounting.ask({ name: "boxes" }));

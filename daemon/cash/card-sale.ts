@@ -231,7 +231,7 @@ export class CardSales {
   }
 
   #creditOf(user: UserId): Money {
-    return this.#parts.accounting.ask({ name: "purse", user })?.spendable ?? zero;
+    return this.#parts.accounting.ask({ name: "user-credit", user })?.spendable ?? zero;
   }
 
   #forget(isLost: boolean): Promise<void> {

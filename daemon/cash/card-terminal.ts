@@ -86,7 +86,7 @@ export class CardTerminal {
   readonly #id = (n: number): CommandId => `card.${this.#parts.file.record.id}.${n}` as CommandId;
 
   #spendable(user: UserId): Money {
-    return this.#parts.accounting.ask({ name: "purse", user })?.spendable ?? zero;
+    return this.#parts.accounting.ask({ name: "user-credit", user })?.spendable ?? zero;
   }
 
   async #finish(controls: CardPayControls, n: number, isUnspent: boolean): Promise<void> {

@@ -42,7 +42,7 @@ export class VendingPoint {
 
   #present(): void {
     const { accounting, log } = this.#parts;
-    const credit = this.#user === undefined ? 0 : (accounting.ask({ name: "purse", user: this.#user })?.spendable ?? 0);
+    const credit = this.#user === undefined ? 0 : (accounting.ask({ name: "user-credit", user: this.#user })?.spendable ?? 0);
     void this.#controls
       ?.present(Math.floor((credit * 100) / unit))
       .catch((error: unknown) => log.warn("the vending machine was not told who is there", { error }));

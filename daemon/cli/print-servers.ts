@@ -20,7 +20,7 @@ import {
   replaceDrivers,
   type ReturnOutcome,
   returnQueues,
-  type WhyKept,
+  type KeepReason,
 } from "../print-servers/redirect.ts";
 import { isFault } from "../runtime/faults.ts";
 import { type Language, say } from "../words/index.ts";
@@ -210,7 +210,7 @@ async function listed({ language }: Context, { cups, directory, drivers, record 
     (await cupsQueues(cups, directory)).map(async ({ device, ...queue }) => {
       const writes = await drivers.outputOf(join(directory, "ppd", `${queue.name}.ppd`));
       const address = addressOfDevice(device ?? "", writes);
-      const why: WhyKept | undefined =
+      const why: KeepReason | undefined =
         device === undefined ? "unsaved" : "why" in address ? address.why : writes === "unknown" ? "driver" : undefined;
       const about = { writes, isEstimated: isEstimated(writes), redirected: isRedirected(queue) };
       return { ...queue, ...about, ...(why === undefined ? {} : { why }) };

@@ -101,7 +101,7 @@ function outOfOrder(alerts: readonly Alert[], from: number, to: number): number 
 }
 
 /** Period, device and cause of the alerts that are asked for. */
-export interface AlertsAsked {
+export interface AlertQuery {
   /** ms since 1970: those that reach into the time from `from` on and before `to`. */
   readonly from: number;
   readonly to: number;
@@ -112,7 +112,7 @@ export interface AlertsAsked {
 }
 
 /** Rows of the ledger that an answer about alerts covers. */
-export interface AlertsCovered {
+export interface AlertCoverage {
   /** Last row of the ledger that counts, and its time. */
   readonly upTo: number;
   readonly at: number;

@@ -17,7 +17,7 @@ export interface NoticeDefaults {
 }
 
 export interface Message {
-  /** One deed is told once, however often it is decided. */
+  /** One event is told once, however often it is decided. */
   readonly id: string;
   /** ms since 1970. */
   readonly at: number;

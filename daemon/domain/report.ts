@@ -71,7 +71,7 @@ export interface ReportResult {
   readonly upTo: number;
 }
 
-export interface ReportAsked {
+export interface SumsQuery {
   readonly by: ReportKey;
   /** ms since 1970: from it on, and before `to`. */
   readonly from: number;
@@ -90,7 +90,7 @@ export interface ReportAsked {
 }
 
 /** Rows that a report of earlier days lacked: they came after it, from a box that was cut off. */
-export interface LateAsked {
+export interface LateRowsQuery {
   /** ms since 1970: before it. */
   readonly before: number;
   /** Last row that the earlier report covered, and the last that counts now. */
@@ -100,7 +100,7 @@ export interface LateAsked {
 }
 
 /** Movements of money, by kind and the account on the other side: `jobs` counts them, `charged` sums them up. */
-export interface TransactionsAsked extends Pick<ReportAsked, "from" | "to" | "users" | "departments" | "upTo"> {
+export interface TransactionsQuery extends Pick<SumsQuery, "from" | "to" | "users" | "departments" | "upTo"> {
   /** Department that the person was in. */
   readonly department?: string;
 }

@@ -24,7 +24,7 @@ export function savingsOf({ applied }: RuleOutcome, asked: Ticket, priced: RuleP
 }
 
 /** A rule, and what it is tried with. */
-export interface TrialAsked {
+export interface TrialQuery {
   readonly rule: Rule;
   /** Place whose clock counts for hours, by its IANA name. */
   readonly zone: string;
@@ -47,7 +47,7 @@ export interface RuleTrial {
 const mostNamed = 20;
 
 /** Judges prints as they came out, at today's prices. Of those without facts for reports nothing is known. */
-export function tryRule({ rule: { off: _off, ...rule }, zone, prices }: TrialAsked, rows: Iterable<JobRow>): RuleTrial {
+export function tryRule({ rule: { off: _off, ...rule }, zone, prices }: TrialQuery, rows: Iterable<JobRow>): RuleTrial {
   const saved = { amount: 0, sheets: 0 };
   const jobs: JobRow[] = [];
   let [looked, touched] = [0, 0];

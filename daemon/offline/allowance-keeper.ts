@@ -65,14 +65,14 @@ export class AllowanceKeeper {
       const wish = wanted(user);
       const free = money(Math.max(0, left(account)));
       const there = localCredit.available(account.id, executor.own);
-      if (grantOf({ free, there, wanted: wish }) > 0) void this.#alone(account.id, () => this.#ask(account.id, wish));
+      if (grantOf({ free, there, wanted: wish }) > 0) void this.#exclusive(account.id, () => this.#ask(account.id, wish));
     }
     const person = records.get(keys.user(user));
     for (const { owner, ...limit } of person ? limitsFor(records, person, person.lastActivity ?? person.activities?.at(0)) : []) {
       const quota = quotaAccountOf(records, clock.now(), owner, limit);
       if (!this.#mayAsk(quota.id)) continue;
       const part = { free: Math.max(0, left(quota)), there: localCredit.available(quota.id, executor.own) };
-      if (quotaGrantOf(quota, part) > 0) void this.#alone(quota.id, () => this.#ask(quota.id, zero));
+      if (quotaGrantOf(quota, part) > 0) void this.#exclusive(quota.id, () => this.#ask(quota.id, zero));
     }
   }
 
@@ -102,7 +102,7 @@ export class AllowanceKeeper {
 
   giveBack(account: AccountId): void {
     this.#gaveBack.set(account, this.#parts.clock.monotonic());
-    void this.#alone(account, async () => {
+    void this.#exclusive(account, async () => {
       const { executor } = this.#parts;
       await executor.giveBack(account);
       // Said once: until that is booked the copy goes on showing the recall.
@@ -111,7 +111,7 @@ export class AllowanceKeeper {
   }
 
   /** Runs one act at a time for each account; a failed one is tried at the next occasion. A recall meanwhile is answered after it. */
-  async #alone(account: AccountId, act: () => Promise<void>): Promise<void> {
+  async #exclusive(account: AccountId, act: () => Promise<void>): Promise<void> {
     if (this.#busy.has(account)) return void this.#missed.add(account);
     this.#busy.add(account);
     try {
@@ -143,7 +143,7 @@ export class AllowanceKeeper {
       const since = this.#seen.get(account) ?? this.#startedAt;
       const isIdle = clock.monotonic() - since >= idleMs;
       if (record.epoch < epoch && outstanding(record) > 0) {
-        void this.#alone(
+        void this.#exclusive(
           account,
           async () => void (await online({ name: "recall-allowance", by: { kind: "box", name: box }, box, account })),
         );

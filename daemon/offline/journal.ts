@@ -74,7 +74,7 @@ export class Journal<Fact, S extends Sum<Fact>> {
    * before the next start.
    */
   append(told: readonly Pick<Entry<Fact>, "epoch" | "at" | "fact">[]): Promise<readonly Entry<Fact>[]> {
-    return this.#alone(async () => {
+    return this.#exclusive(async () => {
       if (this.#quarantine) throw new Fault("data-damaged", "the journal is in quarantine", { retry: "never" });
       if (this.#broken) throw this.#broken;
       const entries = chained(this.#last, told);
@@ -170,7 +170,7 @@ export class Journal<Fact, S extends Sum<Fact>> {
 
   /** Begins a new file, so that all entries of the last one can be forgotten. */
   turn(): Promise<void> {
-    return this.#alone(async () => {
+    return this.#exclusive(async () => {
       const last = this.#parts.at(-1);
       if (this.#quarantine || this.#broken || !last || last.length === 0) return;
       await this.#file?.close();
@@ -183,7 +183,7 @@ export class Journal<Fact, S extends Sum<Fact>> {
 
   /** A backup holds what is booked up to this number: whole files of such entries are forgotten, never what they come to. */
   safe(upTo: number): Promise<void> {
-    return this.#alone(async () => {
+    return this.#exclusive(async () => {
       const old = this.#parts.filter((_, i) => (this.#parts[i + 1]?.first ?? Number.POSITIVE_INFINITY) <= upTo + 1);
       const next = this.#parts[old.length];
       if (this.#quarantine || old.length === 0 || !next) return;
@@ -208,7 +208,7 @@ export class Journal<Fact, S extends Sum<Fact>> {
    * the sum it begins with.
    */
   renew(from: ChainPosition, saved?: unknown): Promise<void> {
-    return this.#alone(async () => {
+    return this.#exclusive(async () => {
       const { files, sum: open } = this.#options;
       const sum = (): S => open(saved);
       await this.#file?.close();
@@ -222,13 +222,13 @@ export class Journal<Fact, S extends Sum<Fact>> {
   }
 
   async close(): Promise<void> {
-    await this.#alone(async () => {
+    await this.#exclusive(async () => {
       await this.#file?.close();
       this.#file = undefined;
     });
   }
 
-  #alone<T>(act: () => Promise<T>): Promise<T> {
+  #exclusive<T>(act: () => Promise<T>): Promise<T> {
     const done = this.#writing.then(act);
     this.#writing = done.catch(() => undefined);
     return done;

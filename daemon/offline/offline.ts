@@ -31,7 +31,7 @@ export class Offline {
   readonly #parts: OfflineParts;
   readonly #overlay: Overlay;
   readonly #executor: LocalExecutor;
-  readonly #drainer: JournalDrain;
+  readonly #journalDrain: JournalDrain;
   readonly #presence: AllowanceKeeper;
   readonly #reserving: ReservingParts;
   readonly #followers = new Set<() => void>();
@@ -58,9 +58,9 @@ export class Offline {
       alone: () => this.cutOff,
       booked: () => this.#booked(),
       allowed: (account) => this.#presence.changed(account),
-      reborn: () => this.#drainer.wake(true),
+      reborn: () => this.#journalDrain.wake(true),
     });
-    this.#drainer = new JournalDrain({ box, online, journal, clock, log, turned: () => this.#turned() }, epochIn(copy, box).drained);
+    this.#journalDrain = new JournalDrain({ box, online, journal, clock, log, turned: () => this.#turned() }, epochIn(copy, box).drained);
     this.#presence = new AllowanceKeeper({
       ...{ box, online, copy, overlay, localCredit, clock, log, idleMs: policy.idleMs },
       executor: this.#executor,
@@ -97,7 +97,7 @@ export class Offline {
     }
     this.#since ??= behind[0]?.at;
     this.replica.reset([...uncovered, ...this.#overlay.settle(this.replica.next())]);
-    this.#drainer.wake(true);
+    this.#journalDrain.wake(true);
   }
 
   /** No voter answers, or the work since then is not booked yet. */
@@ -109,7 +109,7 @@ export class Offline {
     const { quarantine } = this.#parts.journal;
     return {
       cutOff: this.cutOff,
-      undrained: this.#drainer.undrained,
+      undrained: this.#journalDrain.undrained,
       works: quarantine ? "nothing" : this.cutOff ? "allowed" : "everything",
       ...(this.#since === undefined ? {} : { since: this.#since }),
       ...(quarantine ? { quarantine } : {}),
@@ -132,8 +132,8 @@ export class Offline {
     if (this.#isTheJournals(command)) return this.#here(command);
     if (this.#flows) return this.#there(command, shown);
     const here = await this.#here(command);
-    if (!isRefusal(here.outcome) || !this.#drainer.linked) return here;
-    const isBooked = await this.#drainer.reached(this.#parts.journal.last.sequence, patienceMs);
+    if (!isRefusal(here.outcome) || !this.#journalDrain.linked) return here;
+    const isBooked = await this.#journalDrain.reached(this.#parts.journal.last.sequence, patienceMs);
     return isBooked && this.#flows ? this.#there(command, shown) : here;
   }
 
@@ -158,7 +158,7 @@ export class Offline {
       await journal.renew({ sequence: drained, hash: head }, Holdings.of(epoch + 1));
       this.#shown = drained;
       this.replica.reset(this.#overlay.clear());
-      this.#drainer.renew(drained);
+      this.#journalDrain.renew(drained);
       log.warn("this box goes on with a new journal", { epoch: epoch + 1, behind: drained });
     });
     this.#turned();
@@ -167,14 +167,14 @@ export class Offline {
 
   async close(): Promise<void> {
     this.#presence.stop();
-    this.#drainer.close();
+    this.#journalDrain.close();
     await this.replica.close();
     await this.#parts.asked.close();
     await this.#parts.journal.close();
   }
 
   get #flows(): boolean {
-    return this.#drainer.linked && this.#drainer.undrained === 0 && !this.#parts.journal.quarantine;
+    return this.#journalDrain.linked && this.#journalDrain.undrained === 0 && !this.#parts.journal.quarantine;
   }
 
   #says(outcome: Refusal): ProposalAnswer {
@@ -182,11 +182,11 @@ export class Offline {
   }
 
   async #byOthers(command: Command, shown?: string): Promise<ProposalAnswer> {
-    if (!this.#drainer.linked) return this.#says(refuse("box-cut-off"));
+    if (!this.#journalDrain.linked) return this.#says(refuse("box-cut-off"));
     try {
       return await this.#parts.online(command, shown);
     } catch (error) {
-      if (isFault(error, "store-ambiguous") || isFault(error, "store-unavailable")) this.#drainer.lost();
+      if (isFault(error, "store-ambiguous") || isFault(error, "store-unavailable")) this.#journalDrain.lost();
       if (isFault(error, "store-unavailable")) return this.#says(refuse("box-cut-off"));
       throw error;
     }
@@ -221,7 +221,7 @@ export class Offline {
     } catch (error) {
       const doubt = isFault(error, "store-ambiguous");
       if (!doubt && !isFault(error, "store-unavailable")) throw error;
-      this.#drainer.lost();
+      this.#journalDrain.lost();
       if (payment !== undefined && !doubt && !before) asked.answered(payment);
       return this.#here(command, doubt);
     }
@@ -232,14 +232,14 @@ export class Offline {
     // Given back without a voter, the allowance would be lost for this outage.
     await online({ name: "drain", by: { kind: "box", name: box }, box, entries: [] });
     await this.#executor.giveBack(account);
-    const isBooked = await this.#drainer.reached(this.#parts.journal.last.sequence, patienceMs);
+    const isBooked = await this.#journalDrain.reached(this.#parts.journal.last.sequence, patienceMs);
     if (!isBooked) throw new Fault("store-unavailable", "nobody answers", { retry: "later" });
   }
 
   #wrote(entries: readonly JournalEntry[]): void {
     const revision = this.replica.next();
     this.replica.wrote(revision, this.#overlay.settle(revision));
-    this.#drainer.add(entries);
+    this.#journalDrain.add(entries);
     this.#presence.wrote();
   }
 
@@ -278,9 +278,9 @@ export class Offline {
 
   #turned(): void {
     const before = this.#since;
-    if (!this.#drainer.linked) this.#since ??= this.#parts.clock.now();
+    if (!this.#journalDrain.linked) this.#since ??= this.#parts.clock.now();
     // Booked entries that the copy lacks show that it may be as old as the outage.
-    else if (this.#drainer.undrained === 0 && this.#shown >= this.#parts.journal.last.sequence) this.#since = undefined;
+    else if (this.#journalDrain.undrained === 0 && this.#shown >= this.#parts.journal.last.sequence) this.#since = undefined;
     const { journal, log } = this.#parts;
     if (before === this.#since && !journal.quarantine) return;
     if (this.#since === undefined) this.#executor.beyond = new OfflineOverdraft();

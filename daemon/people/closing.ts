@@ -35,7 +35,7 @@ export async function closeEnded({ accounting, box, log }: { accounting: Store; 
   if (accounting.ask({ name: "box", id: box })?.role === "observer") return;
   const by: Actor = { kind: "box", name: box };
   for (const user of accounting.ask({ name: "ended-users" })) {
-    if ((accounting.ask({ name: "purse", user: user.id })?.reserved ?? 0) > 0) continue;
+    if ((accounting.ask({ name: "user-credit", user: user.id })?.reserved ?? 0) > 0) continue;
     const outcome = await closePerson(accounting, user, by, user.leavingSince === undefined ? "account ended" : "left");
     if (!isRefusal(outcome)) log.info("an account has ended", { user: user.id });
   }

@@ -13,7 +13,7 @@ import type { DriverChanges } from "./driverless.ts";
 import type { RedirectedQueue, RedirectRecord } from "./redirect-record.ts";
 
 /** Reasons why a queue stays as it is; each has its sentence. */
-export type WhyKept =
+export type KeepReason =
   | NoAddress
   /** Only its printer understands what its driver writes, and the pages cannot be counted. */
   | "driver"
@@ -34,7 +34,7 @@ export type WhyKept =
 export type RedirectOutcome = Pick<CupsQueue, "name" | "shown"> &
   (
     | { readonly to: string; readonly counts: "pages" | "estimated" }
-    | { readonly why: WhyKept }
+    | { readonly why: KeepReason }
     /** In the words of the box or of CUPS. */
     | { readonly refused: string }
   );
@@ -182,13 +182,13 @@ function problemOf(error: unknown): { readonly why: "cups-silent" | "box-silent"
   return { refused: error instanceof Error ? error.message : String(error) };
 }
 
-interface Offered extends Pick<Plan, "writes" | "ownPrinter"> {
+interface RedirectOffer extends Pick<Plan, "writes" | "ownPrinter"> {
   readonly formats: readonly string[] | undefined;
   readonly taken: readonly string[] | undefined;
 }
 
 /** A document that the box refuses is lost to its sender, so this is known before the first one. */
-function whyNot({ writes, formats, taken, ownPrinter }: Offered): WhyKept | undefined {
+function whyNot({ writes, formats, taken, ownPrinter }: RedirectOffer): KeepReason | undefined {
   if (taken === undefined) return "box-unreachable";
   if (writes === "none") return undefined;
   if (!isEstimated(writes)) return taken.some((each) => each.toLowerCase() === writes.toLowerCase()) ? undefined : "driver";

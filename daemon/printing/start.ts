@@ -271,7 +271,8 @@ function deliveryTo(monitor: PrinterMonitor, spool: Spool, pages: PageCounts, co
   });
   return {
     ...delivery,
-    alone: (printer, signal, act) => delivery.alone(printer, signal, (device) => act(taking(device))).finally(() => own(printer)),
+    runExclusive: (printer, signal, act) =>
+      delivery.runExclusive(printer, signal, (device) => act(taking(device))).finally(() => own(printer)),
   };
 }
 

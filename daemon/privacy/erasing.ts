@@ -29,7 +29,7 @@ export async function erasePerson(
   accounting: PeopleState,
   { user, by, formerLogins, salt }: ErasureInput,
 ): Promise<Refusal | { done: true }> {
-  const { balance = 0, reserved = 0 } = accounting.ask({ name: "purse", user: user.id }) ?? {};
+  const { balance = 0, reserved = 0 } = accounting.ask({ name: "user-credit", user: user.id }) ?? {};
   if (balance !== 0 || reserved !== 0) return refuse("credit-left", { balance });
   if (!user.closed) {
     const closed = await closePerson(accounting, user, by, "erased");
@@ -98,7 +98,7 @@ export async function repeatErasures({ data, box, accounting, log }: RepeatParts
   for (const { user: id, at } of await readErased(data)) {
     const user = accounting.ask({ name: "user", id });
     if (!user || user.login === "" || (user.erasedAt ?? Number.NEGATIVE_INFINITY) >= at) continue;
-    const { balance = 0 } = accounting.ask({ name: "purse", user: id }) ?? {};
+    const { balance = 0 } = accounting.ask({ name: "user-credit", user: id }) ?? {};
     // Nothing was left when they were erased: what the backup still has was paid out since.
     const settled = { name: "adjust", by, user: id, id: `erased.${id}.${at}` as CommandId, reason: "paid out before the erasure" } as const;
     if (balance !== 0) await accounting.propose({ ...settled, amount: money(-balance) });

@@ -59,7 +59,7 @@ async function findLeavers({ accounting, books, box, clock }: LeaverParts): Prom
   if (found.length === 0) return found;
   const busy = await busyPeople(accounting, () => clock.sleep(0));
   const isFree = ({ id }: User): boolean => !busy.has(id) && accounting.ask({ name: "jobs", user: id }).length === 0;
-  const hasNothing = ({ id }: User): boolean => (accounting.ask({ name: "purse", user: id })?.balance ?? 0) === 0;
+  const hasNothing = ({ id }: User): boolean => (accounting.ask({ name: "user-credit", user: id })?.balance ?? 0) === 0;
   const hasRested = ({ id }: User): boolean => (books.statement(userAccount(id), { limit: 1 })[0]?.at ?? 0) <= daysAgo(now, shortestStay);
   return found.filter((user) => isFree(user) && hasNothing(user) && hasRested(user));
 }

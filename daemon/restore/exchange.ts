@@ -25,10 +25,10 @@ export interface Decision {
   /** The backup is another box's: documents that wait here lose their owners. */
   readonly ofAnother: boolean;
   /** Request of the console: the box has to start with the backup before it counts. */
-  readonly asked?: RestoreAsked;
+  readonly asked?: RestoreRequest;
 }
 
-export interface RestoreAsked {
+export interface RestoreRequest {
   /** The same is recorded once. */
   readonly id: string;
   readonly by: Actor;
@@ -49,7 +49,7 @@ interface Note extends Decision {
 /** none: no restore is under way. proving: new data is in place, and the box starts with it. undone: the old data is back. */
 export type RestoreState =
   | { readonly is: "none" }
-  | { readonly is: "proving"; readonly asked: RestoreAsked }
+  | { readonly is: "proving"; readonly asked: RestoreRequest }
   | { readonly is: "undone"; readonly why: string };
 
 /** A power cut amid a start is no proof against the data; three starts that never came to their end are. */

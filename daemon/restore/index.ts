@@ -14,7 +14,7 @@ import { keepErased, readErased } from "../privacy/erasing.ts";
 import { makeDirectory } from "../runtime/files.ts";
 import { formatDate } from "../words/format.ts";
 import type { Log } from "../runtime/log.ts";
-import { besideOf, carryOn, type Decision, decide, forget, newIn, type RestoreAsked, type RestoreState } from "./exchange.ts";
+import { besideOf, carryOn, type Decision, decide, forget, newIn, type RestoreRequest, type RestoreState } from "./exchange.ts";
 import type { RestoredStore, RestoreEngine } from "./engine.ts";
 import { prepare, type PreparedBackup, type PrepareParts } from "./prepare.ts";
 import { type Books, openBooks } from "../books/index.ts";
@@ -92,7 +92,7 @@ const ofItsSeal: ReadonlySet<string> = new Set(["backup-sealed", "backup-passphr
 /** In the books that were restored: those that heard it asked for are not in force any more. */
 export async function recordRestore(
   accounting: Pick<Accounting, "propose">,
-  { id, by, madeAt, rowsLost }: RestoreAsked,
+  { id, by, madeAt, rowsLost }: RestoreRequest,
   log: Pick<Log, "warn">,
 ): Promise<void> {
   const made = madeAt === undefined ? "" : `${formatDate("en", madeAt, "UTC")} UTC`;
@@ -101,7 +101,7 @@ export async function recordRestore(
 }
 
 /** Before a box starts: what it decided in its last life is done, and what a crash left is brought to its end. */
-export async function standingOf(data: string, decision: Decision | undefined): Promise<RestoreState> {
+export async function restoreStateOf(data: string, decision: Decision | undefined): Promise<RestoreState> {
   try {
     if (decision !== undefined) await decide(data, decision);
   } catch (error) {

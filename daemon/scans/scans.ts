@@ -90,7 +90,7 @@ export class Scans {
     const terminal = this.scanner(scanner)?.terminal;
     const near = owner === undefined && terminal !== undefined ? visits.lately(terminal, lateMs) : [];
     const arriving = await store.begin();
-    let received: Received | Refusal;
+    let received: ReceivedScan | Refusal;
     try {
       received = await receive(document, arriving);
     } catch (error) {
@@ -263,7 +263,7 @@ const endings: Readonly<Partial<Record<DocumentFormat, string>>> = {
   "image/tiff": "tif",
 };
 
-interface Received {
+interface ReceivedScan {
   readonly format: DocumentFormat;
   /** Its end is there. */
   readonly isWhole: boolean;
@@ -273,7 +273,7 @@ const startBytes = 4096;
 const endBytes = 2048;
 
 /** Stores a document, and looks at its two ends. Where the connection breaks, what came is kept. */
-async function receive(document: AsyncIterable<Uint8Array>, arriving: ArrivingScan): Promise<Received | Refusal> {
+async function receive(document: AsyncIterable<Uint8Array>, arriving: ArrivingScan): Promise<ReceivedScan | Refusal> {
   let [start, end]: [Buffer, Buffer] = [Buffer.alloc(0), Buffer.alloc(0)];
   let isBroken = false;
   const pieces = document[Symbol.asyncIterator]();

@@ -15,7 +15,7 @@ export type PeopleColumn = (typeof peopleColumns)[number];
 
 const searched = ["login", "name", "department", "groups"] as const;
 
-export interface PeopleAsked {
+export interface PeopleQuery {
   readonly sort: PeopleColumn;
   readonly down: boolean;
   /** All of them must be found in a person's login, name, department or groups. */
@@ -34,7 +34,7 @@ export interface PeopleAsked {
 }
 
 /** People of a list, without its order. */
-type Narrowed = Pick<PeopleAsked, "words" | "closed"> & {
+type PeopleFilter = Pick<PeopleQuery, "words" | "closed"> & {
   readonly guests: boolean;
   readonly unit: UnitName | undefined;
   readonly within: Reach;
@@ -54,7 +54,7 @@ export interface UnitName {
 }
 
 /** Units of a person, held once for all who have the same. */
-interface Belonging {
+interface UnitLabels {
   /** Texts by which lists are sorted and searched. */
   readonly department: string;
   readonly groups: string;
@@ -72,14 +72,14 @@ const unitsOf = ({ site, groups = [], department, activities = [] }: User): read
   ...activities.flatMap((name) => (name === everyActivity ? [] : [{ kind: "activity" as const, name }])),
 ];
 
-const nowhere: Belonging = { department: "", groups: "", units: [], site: undefined, departmentName: undefined, members: 0 };
+const nowhere: UnitLabels = { department: "", groups: "", units: [], site: undefined, departmentName: undefined, members: 0 };
 
 /** Its fields are given one by one: a hundred thousand objects made by spreading others took a tenth more memory. */
 class Person implements Record<PeopleColumn, string | number> {
   readonly id: UserId;
   login = "";
   name = "";
-  belonging: Belonging = nowhere;
+  belonging: UnitLabels = nowhere;
   credit = 0;
   reserved = 0;
   cards = 0;
@@ -121,7 +121,7 @@ export class PeopleIndex {
   readonly #byEmail = new Map<string, UserId | readonly UserId[]>();
   /** Orders of the columns that were asked for. */
   readonly #orders = new Map<PeopleColumn, SortedIndex<Person>>();
-  readonly #belongings = new Map<string, Belonging>();
+  readonly #belongings = new Map<string, UnitLabels>();
   readonly #texts = new SearchTexts<Person>((person) => searched.map((column) => person[column]).join("\t"));
   #searches = 0;
 
@@ -204,7 +204,7 @@ export class PeopleIndex {
     return members;
   }
 
-  page({ sort, down, words, closed, guests = false, unit, within = "everywhere", after, limit }: PeopleAsked): PeoplePage {
+  page({ sort, down, words, closed, guests = false, unit, within = "everywhere", after, limit }: PeopleQuery): PeoplePage {
     const found = this.#found({ words, closed, guests, unit, within });
     const few = found !== undefined && found.length <= mostSorted;
     const people = few ? new SortedIndex((person) => person[sort], found) : this.#ordered(sort);
@@ -223,7 +223,7 @@ export class PeopleIndex {
   }
 
   /** undefined: all users who are not closed. */
-  #found({ words, closed, guests, unit, within }: Narrowed): Person[] | undefined {
+  #found({ words, closed, guests, unit, within }: PeopleFilter): Person[] | undefined {
     if (words.length === 0 && !closed && !guests && !unit && within === "everywhere") return undefined;
     this.#searches++;
     const found: Person[] = [];
@@ -237,9 +237,9 @@ export class PeopleIndex {
     return found;
   }
 
-  #belongingsIn(unit: UnitName | undefined, within: Reach): ReadonlySet<Belonging> {
-    const isOf = ({ units }: Belonging): boolean => !unit || units.some(({ kind, name }) => kind === unit.kind && name === unit.name);
-    const isSeen = ({ site, departmentName: department }: Belonging): boolean =>
+  #belongingsIn(unit: UnitName | undefined, within: Reach): ReadonlySet<UnitLabels> {
+    const isOf = ({ units }: UnitLabels): boolean => !unit || units.some(({ kind, name }) => kind === unit.kind && name === unit.name);
+    const isSeen = ({ site, departmentName: department }: UnitLabels): boolean =>
       isWithin(within, { ...(site === undefined ? {} : { site }), ...(department === undefined ? {} : { department }) });
     return new Set(this.#belongings.values().filter((belonging) => isOf(belonging) && isSeen(belonging)));
   }
@@ -275,7 +275,7 @@ export class PeopleIndex {
     };
   }
 
-  #belonging(user: User): Belonging {
+  #belonging(user: User): UnitLabels {
     const units = unitsOf(user);
     const key = JSON.stringify(units);
     const known = this.#belongings.get(key);

@@ -58,7 +58,7 @@ import type { VoucherBatch } from "../domain/voucher.ts";
 import type { Webhook } from "../domain/webhook.ts";
 import type { QueueToken } from "./keys.ts";
 import type { SortPosition } from "./ordered.ts";
-import type { PeopleAsked } from "./people-index.ts";
+import type { PeopleQuery } from "./people-index.ts";
 
 export interface CreditView {
   readonly balance: Money;
@@ -146,7 +146,7 @@ export interface Questions {
   /** Cards of one user, in the order they were added. */
   cards: [{ user: UserId }, readonly CardOf[]];
   /** A page of a list of people. */
-  people: [PeopleAsked, { readonly users: readonly User[]; readonly total: number; readonly next?: SortPosition }];
+  people: [PeopleQuery, { readonly users: readonly User[]; readonly total: number; readonly next?: SortPosition }];
   /** Delegations that a user gave, or has, and that are in force. */
   delegations: [{ user: UserId }, readonly Delegation[]];
   /**
@@ -230,7 +230,7 @@ export interface Questions {
   "ended-users": [object, readonly User[]];
   "user-count": [object, number];
   "locked-until": [{ subject: string }, readonly number[]];
-  purse: [{ user: UserId }, PersonCredit | undefined];
+  "user-credit": [{ user: UserId }, PersonCredit | undefined];
   job: [{ id: JobId }, Job | undefined];
   "job-by-number": [{ number: number }, Job | undefined];
   /** Oldest first. */

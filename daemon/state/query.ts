@@ -82,8 +82,8 @@ function question(query: Query, state: StateReader): Answer<QueryName> {
       return state.get(keys.userCount) ?? 0;
     case "locked-until":
       return state.get(keys.lock(query.subject))?.tries ?? [];
-    case "purse":
-      return purse(state, query.user);
+    case "user-credit":
+      return userCredit(state, query.user);
     default:
       return isIntegrationQuery(query) ? integrationQuestion(query, state) : jobOrPlaceQuestion(query, state);
   }
@@ -458,7 +458,7 @@ function shortCodes(state: StateReader): User[] {
   );
 }
 
-function purse(state: StateReader, id: UserId): PersonCredit | undefined {
+function userCredit(state: StateReader, id: UserId): PersonCredit | undefined {
   const credit = creditNow(state, id, state.at);
   if (!credit) return undefined;
   const { account, plan } = credit;

@@ -18,7 +18,7 @@ export class View {
   #rows = 0;
   /** Number of rows of each act. */
   readonly #acts = new Map<string, number>();
-  /** Rows of the command before this deed of it. */
+  /** Rows of the command before this part of it. */
   #rowsBefore: number;
   readonly #below: ReadRecord;
   readonly #stamp: Stamp;
@@ -65,10 +65,10 @@ export class View {
   }
 
   /**
-   * One of many deeds that a command tells of, each of its own time: its rows are its own, and it writes nothing where `act` throws, or
+   * Runs one of the parts of a command, each of its own time: its rows are its own, and it writes nothing where `act` throws, or
    * answers what is not `done`.
    */
-  deed<T>(at: number, act: (view: View, stamp: Stamp) => T, done: (answer: T) => boolean = () => true): T {
+  part<T>(at: number, act: (view: View, stamp: Stamp) => T, done: (answer: T) => boolean = () => true): T {
     const stamp = { ...this.#stamp, at };
     const view = new View((key) => ({ value: this.get(key as Key), revision: 0 }), stamp, this.#rowsBefore + this.#rows);
     const answer = act(view, stamp);

@@ -100,12 +100,12 @@ export class EffectRunner {
         );
       case "list":
         return this.#read(effect.id, (id) => {
-          const purse = service.purse(effect.user);
+          const userCredit = service.userCredit(effect.user);
           const messages = service.messages(effect.user);
           const listed = { jobs: service.jobs(effect.user, terminal), automatic: service.automaticQueues(), messages };
           const cards = service.takesCards?.(terminal.name) === true ? { cards: true as const } : {};
           const copies = service.asksCopies?.(effect.user, terminal.name) === true ? { asksCopies: true as const } : {};
-          return { name: "listed", id, ...listed, ...cards, ...copies, ...(purse ? { purse } : {}) };
+          return { name: "listed", id, ...listed, ...cards, ...copies, ...(userCredit ? { userCredit } : {}) };
         });
       case "price":
         return this.#read(effect.id, (id) => ({ name: "priced", id, ...pricesOf(service, effect.asks, terminal) }));

@@ -2,7 +2,7 @@
 import type { ActivityChoice } from "../domain/unit.ts";
 import { type ActivitySearch, readingMs } from "./states.ts";
 
-interface Searching {
+interface SearchState {
   readonly activities?: ActivitySearch | undefined;
   readonly since: number;
 }
@@ -11,7 +11,7 @@ interface Searching {
  * The state with the activities that were found; unchanged by an older answer. Digits count after a moment of reading, for the first list appears by
  * itself under a hurried finger. Who typed a search has waited for its answer: the first key counts.
  */
-export function withFound<S extends Searching>(
+export function withFound<S extends SearchState>(
   state: S,
   now: number,
   { id, found, total }: { readonly id: number; readonly found: readonly ActivityChoice[]; readonly total: number },

@@ -19,8 +19,8 @@ export function follow<S extends SignedInState>(): {
   };
 }
 
-export function relisted(turn: Transition, visit: Visit, { jobs, automatic, purse, cards }: InputNamed<"listed">): Visit {
-  return turn.price({ ...withJobs(visit, jobs, turn.busy()), ...defined({ automatic, purse, cards }) });
+export function relisted(turn: Transition, visit: Visit, { jobs, automatic, userCredit, cards }: InputNamed<"listed">): Visit {
+  return turn.price({ ...withJobs(visit, jobs, turn.busy()), ...defined({ automatic, userCredit, cards }) });
 }
 
 /** The state that still stands once a job has gone. */

@@ -236,9 +236,9 @@ export const releasingMoves: TransitionTable<"releasing" | "stopped" | "price-ch
   },
   result: {
     changed: (turn, state, { user }) => (user === state.visit.person.id ? turn.fetch(state) : state),
-    listed: (turn, state, { id, jobs, purse }) => {
+    listed: (turn, state, { id, jobs, userCredit }) => {
       if (id !== state.visit.listing) return state;
-      return { ...state, visit: turn.price({ ...withJobs(state.visit, jobs, turn.busy()), ...(purse ? { purse } : {}) }) };
+      return { ...state, visit: turn.price({ ...withJobs(state.visit, jobs, turn.busy()), ...(userCredit ? { userCredit } : {}) }) };
     },
     priced: (turn, state, { id, prices, elsewhere }) => {
       if (id !== state.visit.pricing) return state;

@@ -95,7 +95,7 @@ export interface BackgroundPrint {
   readonly stopped: boolean;
 }
 
-interface Door {
+interface TerminalPrinters {
   readonly printers: readonly PrinterName[];
   /** Absent: nothing. */
   readonly behind?: readonly BackgroundPrint[];
@@ -103,9 +103,9 @@ interface Door {
 
 export type Screen =
   /** `cutOff`: the box is, from those that decide. `sellsCards`: # buys one, for this price. */
-  | ({ readonly state: "idle"; readonly terminal: TerminalName; readonly cutOff?: true; readonly sellsCards?: Money } & Door)
+  | ({ readonly state: "idle"; readonly terminal: TerminalName; readonly cutOff?: true; readonly sellsCards?: Money } & TerminalPrinters)
   /** The same, and which queue prints beside it. */
-  | ({ readonly state: "identify"; readonly queue: QueueName } & Door)
+  | ({ readonly state: "identify"; readonly queue: QueueName } & TerminalPrinters)
   | { readonly state: "code"; readonly digits: number }
   | { readonly state: "checking" }
   // Not whose: a found card does not tell its owner's name.

@@ -229,7 +229,7 @@ export type Input =
       readonly jobs: readonly ListedJob[];
       /** Queues whose documents the card prints, unless the user chose otherwise; absent: none. */
       readonly automatic?: readonly QueueName[];
-      readonly purse?: CreditView;
+      readonly userCredit?: CreditView;
       /** Cards can pay here. */
       readonly cards?: true;
       /** The copier beside the terminal opens once an activity is chosen. */

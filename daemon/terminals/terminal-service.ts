@@ -52,7 +52,7 @@ export interface TerminalService {
   /** Messages for the user, oldest first. */
   messages(user: UserId): readonly Message[];
   confirmMessage(user: UserId, message: string, by: Actor): Promise<unknown>;
-  purse(user: UserId): CreditView | undefined;
+  userCredit(user: UserId): CreditView | undefined;
   /** `said`: an answer about the document, kept with it first. `at`: who stands where. */
   release(
     request: ReleaseRequest & { readonly said?: JobAnswer; readonly at: { readonly terminal: TerminalName; readonly user: UserId } },

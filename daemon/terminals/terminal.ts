@@ -67,7 +67,7 @@ class Shell implements TerminalHandle {
   readonly #parts: TerminalParts;
   readonly #inbox: Input[] = [];
   readonly #followers = new Set<() => void>();
-  readonly #errands: EffectRunner;
+  readonly #effects: EffectRunner;
   #session: Session;
   #visit = Symbol("visit");
   #hearing = false;
@@ -86,7 +86,7 @@ class Shell implements TerminalHandle {
 
   constructor(parts: TerminalParts) {
     this.#parts = parts;
-    this.#errands = new EffectRunner(
+    this.#effects = new EffectRunner(
       parts,
       (input) => this.#hear(input),
       () => {
@@ -105,7 +105,7 @@ class Shell implements TerminalHandle {
 
   async card(number: string): Promise<void> {
     this.#hear({ name: "card", number });
-    await this.#errands.settled();
+    await this.#effects.settled();
   }
 
   async key(key: TerminalKey, cards = this.#cards): Promise<void> {
@@ -113,27 +113,27 @@ class Shell implements TerminalHandle {
     const { sellsCards: price } = this.#offers();
     const buys = key === "enter" && this.#session.state.name === "idle" && price !== undefined;
     this.#hear(buys ? { name: "buy-card", price } : { name: "key", key });
-    await this.#errands.settled();
+    await this.#effects.settled();
   }
 
   async login(login: string, secret: string): Promise<void> {
     this.#hear({ name: "login", login, secret });
-    await this.#errands.settled();
+    await this.#effects.settled();
   }
 
   async secret(secret: string): Promise<void> {
     this.#hear({ name: "secret", secret });
-    await this.#errands.settled();
+    await this.#effects.settled();
   }
 
   async search(text: string): Promise<void> {
     this.#hear({ name: "search", text });
-    await this.#errands.settled();
+    await this.#effects.settled();
   }
 
   async read(message: string): Promise<void> {
     this.#hear({ name: "read", message });
-    await this.#errands.settled();
+    await this.#effects.settled();
   }
 
   stay(): void {
@@ -266,7 +266,7 @@ class Shell implements TerminalHandle {
         return;
       }
       default:
-        return this.#errands.run(effect);
+        return this.#effects.run(effect);
     }
   }
 

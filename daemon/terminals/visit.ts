@@ -90,7 +90,7 @@ export interface Visit {
   readonly unlisted: number;
   /** Queues whose documents the card prints, unless the user chose otherwise. */
   readonly automatic?: readonly QueueName[];
-  readonly purse?: CreditView;
+  readonly userCredit?: CreditView;
   /** Cards can pay for prints here. */
   readonly cards?: true;
   /** Coins of this visit that were not given back. */
@@ -240,7 +240,7 @@ export const choosable = (visit: Visit): Row[] => visit.rows.filter((row) => !ro
 export const sumOf = (rows: readonly Row[]): Money => money(rows.reduce((sum, row) => sum + (priceOf(row)?.total ?? 0), 0));
 
 /** Credit that the user may still spend; undefined: unlimited, or not known. */
-export const limitOf = (visit: Visit): Money | undefined => (visit.purse?.limited ? visit.purse.spendable : undefined);
+export const limitOf = (visit: Visit): Money | undefined => (visit.userCredit?.limited ? visit.userCredit.spendable : undefined);
 
 /** The same of whoever pays for a row. */
 const payingLimit = (visit: Visit, { job: { owner } }: Row): Money | undefined => (owner ? owner.limit : limitOf(visit));

@@ -9,14 +9,14 @@ import { DeviceFault } from "../faults.ts";
 import type { FoundPort } from "./port.ts";
 import { mustOpen } from "./port-path.ts";
 
-export interface HidFound extends FoundPort {
+export interface FoundHidPort extends FoundPort {
   /** The interface of a reader that types: of its two or three, the one with a keyboard's reports. */
   readonly keyboard: boolean;
 }
 
 /** All that drivers need of HID; tests hand in their own. */
 export interface Hid {
-  devices(): Promise<readonly HidFound[]>;
+  devices(): Promise<readonly FoundHidPort[]>;
   /** `gone` is called once, when the device is lost; not after close(). Throws DeviceFault. */
   open(path: string, heard: (report: Uint8Array) => void, gone: (fault: DeviceFault) => void): Promise<Closable>;
   /** Sends a feature report (its id first) and reads the answer of `length` bytes. Throws DeviceFault. */
@@ -50,8 +50,8 @@ export async function loadHid(load: () => Promise<Library> = () => import("node-
 const types = ({ usagePage, usage }: nodeHid.Device): boolean => usagePage === 1 && (usage === 6 || usage === 7);
 
 /** An interface is listed once for each collection of reports it has. */
-function merged(listed: readonly nodeHid.Device[]): HidFound[] {
-  const found = new Map<string, HidFound>();
+function merged(listed: readonly nodeHid.Device[]): FoundHidPort[] {
+  const found = new Map<string, FoundHidPort>();
   for (const device of listed) {
     const { path, vendorId, productId, serialNumber, manufacturer, product } = device;
     if (path === undefined) continue;

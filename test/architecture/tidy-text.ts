@@ -2,7 +2,7 @@
 import { dirname, join } from "node:path";
 import { commentsOf, type Passage, proseOf } from "./comments.ts";
 import type { SourceText, TidyRule } from "./tidy-rule.ts";
-import { noNouns } from "./type-names.ts";
+import { isNoNoun } from "./type-names.ts";
 
 const isCode = ({ path }: SourceText): boolean => /\.(ts|tsx|mjs)$/.test(path);
 const isDocument = ({ path }: SourceText): boolean => path.endsWith(".md");
@@ -114,7 +114,7 @@ const typesAreNouns: TidyRule = {
     for (const { path, text } of files.filter(isCode)) {
       for (const [index, line] of text.split("\n").entries()) {
         const name = /^\s*(?:export )?(?:default )?(?:abstract )?(?:type|interface|class) (\w+)/.exec(line)?.[1] ?? "";
-        if (noNouns.has(name)) yield { path, line: index + 1, what: `names a type ${name}` };
+        if (isNoNoun(name)) yield { path, line: index + 1, what: `names a type ${name}` };
       }
     }
   },

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { after, test } from "node:test";
 import { settings } from "../../config/index.ts";
 import { isFault } from "../../daemon/runtime/faults.ts";
-import { readSettings, type SettingsAsked, undoSettings } from "../../daemon/settings.ts";
+import { readSettings, type SettingsSources, undoSettings } from "../../daemon/settings.ts";
 import { sections as enSections, settings as en } from "../../daemon/words/en/settings.ts";
 import { musts, sections as frSections, settings as fr } from "../../daemon/words/fr/settings.ts";
 
@@ -15,7 +15,7 @@ const root = mkdtempSync(join(tmpdir(), "quoin-settings-"));
 after(() => rmSync(root, { recursive: true }));
 
 let places = 0;
-function place(more: Partial<SettingsAsked> = {}, file?: string): SettingsAsked {
+function place(more: Partial<SettingsSources> = {}, file?: string): SettingsSources {
   const data = mkdtempSync(join(root, `${places++}-`));
   if (file === undefined) return { data, flags: {}, judge: () => [], ...more };
   writeFileSync(join(data, "quoin.yaml"), file);
@@ -23,7 +23,7 @@ function place(more: Partial<SettingsAsked> = {}, file?: string): SettingsAsked 
 }
 
 const by = { by: "odile", at: 1_764_180_000_000 };
-const own = ({ data }: SettingsAsked): string => join(data, "settings.yaml");
+const own = ({ data }: SettingsSources): string => join(data, "settings.yaml");
 
 test("what is changed counts at once or from the next start, says who changed it, and goes back to the default", async () => {
   const asked = place();

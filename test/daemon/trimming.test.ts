@@ -44,7 +44,7 @@ async function keep({ accounting, books }: BooksFixture): Promise<void> {
 }
 
 const receipts = async ({ store }: BooksFixture): Promise<number> => (await store.range("/k/receipt/")).items.length;
-const balance = ({ accounting }: BooksFixture): number | undefined => accounting.ask({ name: "purse", user: ann })?.balance;
+const balance = ({ accounting }: BooksFixture): number | undefined => accounting.ask({ name: "user-credit", user: ann })?.balance;
 
 const trimAt = (place: BooksFixture, at: number) => trimStore({ ...place, clock: { now: () => at, sleep: async () => {} } });
 
@@ -150,7 +150,7 @@ async function letter({ accounting, topUp }: BooksFixture): Promise<{ job: JobId
   const [job, printer, name] = ["j-1" as JobId, "hall" as PrinterName, "main" as QueueName];
   const document = { format: "application/pdf", bytes: 1, hash: "00" } as const;
   const facts = pack({ pages: [{ color: false, size: "a4" }], copiesInside: 1, engine: "test" });
-  await topUp("http.test.purse", 2_000);
+  await topUp("http.test.userCredit", 2_000);
   for (const command of [
     { name: "set-price", by, profile: { name: "default" as never, mono: money(500), color: money(500), sizes: {} } },
     { name: "set-printer", by, printer, uri: "folder:/paper" },
@@ -207,7 +207,7 @@ test("a release's receipt stays while its job lives, and goes a day later; the s
     });
   await settle(made.id, 0);
   assert.equal(accounting.ask({ name: "job", id: request.job })?.state, "pending-held", "nothing came out");
-  assert.equal((await trimAt(place, start + 25 * hour)).receipts, 1, "the purse's alone");
+  assert.equal((await trimAt(place, start + 25 * hour)).receipts, 1, "the userCredit's alone");
   const spent = { refused: "job-not-possible", with: { reservation: made.id } };
   assert.deepEqual(await releases.releaseOnce(request), spent, "it is not released a second time");
 

@@ -24,7 +24,7 @@ const leastReached = 0.75;
 /** Runs at once: one waits for its printer while another starts its box. */
 const lanesAtOnce = 2;
 
-interface Lane {
+interface CrashSite {
   readonly printer: PrinterProcess;
   readonly prepared: PreparedData;
 }
@@ -32,7 +32,7 @@ interface Lane {
 /** Larger than a socket takes at once, so that a document leaves in several sends. */
 const document = Buffer.concat([testDocument("Essay"), Buffer.from(`%${"x".repeat(200_000)}\n%%EOF\n`)]);
 
-async function prepare(t: TestContext, printJobOnly: boolean): Promise<Lane> {
+async function prepare(t: TestContext, printJobOnly: boolean): Promise<CrashSite> {
   const printer = await startPrinterProcess({ pageMs: 40, printJobOnly });
   t.after(() => printer.stop());
   const box = await startBoxProcess();
@@ -100,7 +100,7 @@ interface Result {
   readonly ms: number;
 }
 
-async function survive({ printer, prepared }: Lane, point: CrashPoint): Promise<Result> {
+async function survive({ printer, prepared }: CrashSite, point: CrashPoint): Promise<Result> {
   await printer.tell("restart");
   const before = await printer.seen();
   const box = await signedIn(prepared);
@@ -142,10 +142,10 @@ async function printAfterAll(box: BoxProcess, printer: PrinterProcess, before: P
   assert.equal((await printer.seen()).paper.length - before.paper.length, 3);
 }
 
-async function everyPoint(t: TestContext, lanes: readonly Lane[], points: readonly CrashPoint[]): Promise<Result[]> {
+async function everyPoint(t: TestContext, lanes: readonly CrashSite[], points: readonly CrashPoint[]): Promise<Result[]> {
   const queue = points.values();
   const results: Result[] = [];
-  const work = async (lane: Lane): Promise<void> => {
+  const work = async (lane: CrashSite): Promise<void> => {
     for (const point of queue) results.push(await survive(lane, point));
   };
   await Promise.all(lanes.map(work));

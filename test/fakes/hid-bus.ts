@@ -1,10 +1,10 @@
 // A USB bus as node-hid shows it: devices are plugged in, pulled out and send reports; reports sent while nothing listens wait, as they do
 // in the kernel.
 import { DeviceFault } from "../../devices/faults.ts";
-import type { Hid, HidFound } from "../../devices/transport/hid.ts";
+import type { Hid, FoundHidPort } from "../../devices/transport/hid.ts";
 
 interface PluggedDevice {
-  readonly found: HidFound;
+  readonly found: FoundHidPort;
   readonly queued: Uint8Array[];
   open?: { heard(report: Uint8Array): void; gone(fault: DeviceFault): void } | undefined;
 }
@@ -18,7 +18,7 @@ export class HidBus implements Hid {
   /** Promise for which opening waits, when set. */
   slow: Promise<void> | undefined;
 
-  plug(path: string, found: Partial<HidFound> = {}): void {
+  plug(path: string, found: Partial<FoundHidPort> = {}): void {
     this.#plugged.set(path, { found: { path, vendorId: 0x09d8, productId: 0x0410, keyboard: true, ...found }, queued: [] });
   }
 
@@ -48,7 +48,7 @@ export class HidBus implements Hid {
     return this.#opens;
   }
 
-  async devices(): Promise<readonly HidFound[]> {
+  async devices(): Promise<readonly FoundHidPort[]> {
     this.#looks++;
     return [...this.#plugged.values()].map(({ found }) => found);
   }

@@ -7,7 +7,7 @@ const mostTries = 2;
 /** More failed files than this are no accident of a busy machine, and would take as long as the run itself. */
 const mostRepeated = 20;
 
-export interface Repeated {
+export interface SecondRun {
   readonly results: readonly FileResult[];
   /** First failure of each file that passed when it ran again. */
   readonly unsteady: readonly string[];
@@ -17,7 +17,7 @@ export interface Repeated {
 export async function repeatFailed(
   first: readonly FileResult[],
   runAlone: (file: string) => Promise<readonly FileResult[]>,
-): Promise<Repeated> {
+): Promise<SecondRun> {
   const failed = first.filter(({ failures }) => failures.length > 0);
   if (failed.length > mostRepeated) return { results: first, unsteady: [] };
   const second = new Map<string, FileResult>();

@@ -12,7 +12,7 @@ type State = TimelineEntry["state"];
 export type JobEnd = Extract<State, "printed" | "partly-printed" | "not-printed" | "deleted" | "expired">;
 export const jobEnds: readonly JobEnd[] = ["printed", "partly-printed", "not-printed", "deleted", "expired"];
 
-export interface Filtering<S extends State> {
+export interface FilterChoices<S extends State> {
   readonly states: readonly S[];
   readonly state: S | undefined;
   readonly printer: string | undefined;
@@ -23,7 +23,7 @@ export interface Filtering<S extends State> {
   readonly query: { readonly state?: S; readonly printer?: string; readonly from?: number; readonly to?: number };
 }
 
-export function useFilters<S extends State>(states: readonly S[]): Filtering<S> {
+export function useFilters<S extends State>(states: readonly S[]): FilterChoices<S> {
   const [search, setSearch] = useSearchParams();
   const state = states.find((each) => each === search.get("state"));
   const printer = search.get("printer") ?? undefined;
@@ -56,7 +56,7 @@ function dayOf(day: string): { from: number; to: number } {
   return { from, to: next.getTime() };
 }
 
-export function Filters<S extends State>({ filters }: { readonly filters: Filtering<S> }) {
+export function Filters<S extends State>({ filters }: { readonly filters: FilterChoices<S> }) {
   const { say, printerName } = useWords();
   const { data: printers = [] } = useQuery(printersAsked);
   const { states, state, printer, day, set } = filters;

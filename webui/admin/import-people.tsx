@@ -27,7 +27,7 @@ interface ImportResult extends Pick<ImportPreview, "added" | "changed" | "credit
   readonly pins: number;
 }
 
-interface Read {
+interface PreviewedList {
   readonly list: Blob;
   readonly preview: ImportPreview;
   /** Chosen by the person; absent: as the box understood the heads. */
@@ -49,9 +49,9 @@ export function ImportPeople({ opened, close }: { readonly opened: boolean; read
 
 function Import({ close }: { readonly close: () => void }) {
   const { say } = useWords();
-  const [read, setRead] = useState<Read>();
+  const [read, setRead] = useState<PreviewedList>();
   const { mutate, error, isPending } = useMutation({
-    mutationFn: async ({ list, fields: chosen, from = "list" }: Pick<Read, "list" | "fields"> & { readonly from?: Product }) => {
+    mutationFn: async ({ list, fields: chosen, from = "list" }: Pick<PreviewedList, "list" | "fields"> & { readonly from?: Product }) => {
       const preview = (await send("/api/v1/imports/preview", list, chosen, from)) as ImportPreview;
       setRead({ list, preview, from, ...(chosen ? { fields: chosen } : {}) });
     },
@@ -111,7 +111,13 @@ export function PastImports() {
 }
 
 /** Columns as the box understood them, to be corrected by hand. */
-function Columns({ read: { preview, fields: chosen }, choose }: { readonly read: Read; readonly choose: (fields: Fields) => void }) {
+function Columns({
+  read: { preview, fields: chosen },
+  choose,
+}: {
+  readonly read: PreviewedList;
+  readonly choose: (fields: Fields) => void;
+}) {
   const { say } = useWords();
   const now = chosen ?? preview.columns.map(({ field }) => field);
   return (
@@ -165,7 +171,7 @@ function Credit(props: {
   );
 }
 
-function Outlook({ list, preview, fields: chosen, from, close }: Read & { readonly close: () => void }) {
+function Outlook({ list, preview, fields: chosen, from, close }: PreviewedList & { readonly close: () => void }) {
   const { say, money } = useWords();
   const client = useQueryClient();
   const tell = useUndo();

@@ -124,23 +124,23 @@ export function useJobAct(chosen: readonly JobView[], done: () => void) {
   );
 }
 
-interface Undoing {
+interface PendingUndo {
   readonly jobs: string[];
   readonly what: JobAct;
 }
 
 /** Jobs that were stopped at a printer, or deleted at once, cannot be kept. */
-const keepingOf = ({ pending = [] }: DoneView): Undoing[] => (pending.length === 0 ? [] : [{ jobs: pending, what: { act: "keep" } }]);
+const keepingOf = ({ pending = [] }: DoneView): PendingUndo[] => (pending.length === 0 ? [] : [{ jobs: pending, what: { act: "keep" } }]);
 
 /** Throws a Problem that names what stays as it is. */
-async function undoAll(words: Words, back: readonly Undoing[]): Promise<void> {
+async function undoAll(words: Words, back: readonly PendingUndo[]): Promise<void> {
   const answers = await Promise.all(back.map((body) => ask("POST /api/v1/jobs/acts", { body, key: newKey() })));
   const detail = notUndone(words, answers);
   if (detail !== undefined) throw new Problem({ code: "job-not-possible", status: 409, detail });
 }
 
 /** One request for each owner, or queue, they came from. */
-function backOf(jobs: readonly JobView[], act: "assign" | "move", reason: string): Undoing[] {
+function backOf(jobs: readonly JobView[], act: "assign" | "move", reason: string): PendingUndo[] {
   const from = Map.groupBy(jobs, ({ login, queue }) => (act === "assign" ? login : queue));
   return [...from].flatMap(([was, these]) => {
     if (was === undefined) return [];

@@ -22,7 +22,7 @@ import { RefundJob } from "./job-refund.tsx";
 import { ReleaseJob } from "./job-release.tsx";
 import { useWordOfPrinter } from "./printer-words.ts";
 import { Allowed, usePermissions } from "./permissions.tsx";
-import { numberOf, standingOf, whyOf } from "./job-words.ts";
+import { numberOf, stateLabelOf, whyOf } from "./job-words.ts";
 
 type WholeJob = JobView & JobMoney & { readonly places?: readonly JobPlace[] };
 
@@ -43,7 +43,7 @@ export function JobAside({ number, close }: { readonly number: string | undefine
 function Job({ job, close }: { readonly job: WholeJob; readonly close: () => void }) {
   const words = useWords();
   const { say, money, date, count, language, printerName } = words;
-  const { tone, word } = standingOf(words, job);
+  const { tone, word } = stateLabelOf(words, job);
   const { createdAt, endedAt, price, charged, givenBack, bytes } = job;
   const why = job.sentence ?? whyOf(words, job);
   return (

@@ -9,7 +9,7 @@ import { type Column, RowLink } from "../shared/table.tsx";
 import { When } from "../shared/when.tsx";
 import type { Words } from "../shared/words.tsx";
 import { accountAt } from "./addresses.ts";
-import { numberOf, standingOf, titleOf, whyOf } from "./job-words.ts";
+import { numberOf, stateLabelOf, titleOf, whyOf } from "./job-words.ts";
 
 export type JobColumn =
   | "number"
@@ -89,9 +89,9 @@ function about(words: Words, addressOf: (job: string) => string) {
     state: {
       key: "state",
       head: say("admin.job.state"),
-      text: (job) => standingOf(words, job).word,
+      text: (job) => stateLabelOf(words, job).word,
       show: (job) => {
-        const { tone, word } = standingOf(words, job);
+        const { tone, word } = stateLabelOf(words, job);
         const why = whyOf(words, job);
         return (
           <div>

@@ -4,12 +4,12 @@ import { reviewSentence, stoppedSentence } from "../../daemon/words/reasons.ts";
 import type { Tone } from "../shared/theme.ts";
 import type { Words } from "../shared/words.tsx";
 
-export interface JobStanding {
+export interface JobStateLabel {
   readonly tone: Tone;
   readonly word: string;
 }
 
-export function standingOf({ say, away }: Pick<Words, "say" | "away">, job: JobView): JobStanding {
+export function stateLabelOf({ say, away }: Pick<Words, "say" | "away">, job: JobView): JobStateLabel {
   const { held, state, problem, impressions = 0, review } = job;
   if (held) {
     if (job.login === undefined) return { tone: "waiting", word: say("job.unclaimed") };

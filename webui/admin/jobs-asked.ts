@@ -4,7 +4,7 @@ import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { ask } from "../shared/api.ts";
 import { useView } from "../shared/table-view.ts";
-import type { Filtering, JobEnd } from "./filters.tsx";
+import type { FilterChoices, JobEnd } from "./filters.tsx";
 import type { NarrowedQuery } from "./narrowing.tsx";
 
 const most = 1000;
@@ -18,7 +18,7 @@ const wanted = {
 } as const;
 
 /** `narrow`: by filters of the history. */
-export function useJobs(which: keyof typeof wanted, narrow: Filtering<JobEnd>["query"] & NarrowedQuery = {}) {
+export function useJobs(which: keyof typeof wanted, narrow: FilterChoices<JobEnd>["query"] & NarrowedQuery = {}) {
   const { filter } = useView();
   const [typed] = useDebouncedValue(filter.trim().slice(0, 64), typingMs);
   const [isCapped, cap] = useState(false);

@@ -4,13 +4,13 @@ import { nameFor } from "../shared/names.ts";
 import { useWords } from "../shared/words.tsx";
 
 /** Name in addresses, and the one that people read. */
-export interface Naming {
+export interface NameAndTitle {
   readonly name: string;
   readonly title: string;
 }
 
 /** Title to be kept: none where the name says it already. */
-export const titleOf = ({ name, title }: Naming): string => (title.trim() === name ? "" : title.trim());
+export const titleOf = ({ name, title }: NameAndTitle): string => (title.trim() === name ? "" : title.trim());
 
 interface Props {
   readonly value: string;
@@ -46,8 +46,8 @@ export function NameInput({ value, change, hint, label }: Props) {
 }
 
 interface TitledProps {
-  readonly value: Naming;
-  readonly change: (value: Naming) => void;
+  readonly value: NameAndTitle;
+  readonly change: (value: NameAndTitle) => void;
   readonly hint: string;
 }
 

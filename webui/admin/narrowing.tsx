@@ -16,7 +16,7 @@ export interface NarrowedQuery extends Partial<Readonly<Record<(typeof facts)[nu
   readonly to?: number;
 }
 
-interface Narrowed {
+interface AddressFilter {
   /** Texts of the address, by their names there. */
   readonly texts: Readonly<Record<string, string>>;
   readonly clear: (names: readonly string[]) => void;
@@ -27,7 +27,7 @@ const isDay = (text: string | undefined): text is string => text !== undefined &
 const defined = <T extends object>(fields: T) =>
   Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) as { [K in keyof T]?: NonNullable<T[K]> };
 
-export function useNarrowing(): Narrowed {
+export function useNarrowing(): AddressFilter {
   const zone = useZone();
   const [search, setSearch] = useSearchParams();
   const texts: Readonly<Record<string, string>> = Object.fromEntries(search);
@@ -54,7 +54,7 @@ function narrowedTo({ say, language }: Words, subject: (typeof subjects)[number]
   return say("report.only", { name: isKey(word) ? fill(language, word, {}) : value });
 }
 
-export function Narrowing({ narrowing: { texts, clear } }: { readonly narrowing: Narrowed }) {
+export function Narrowing({ narrowing: { texts, clear } }: { readonly narrowing: AddressFilter }) {
   const words = useWords();
   const { language, say } = words;
   const dayText = (day: string): string => formatDay(language, Date.parse(day), "UTC");

@@ -15,12 +15,12 @@ import { FindPrinter } from "./find-printer.tsx";
 import { ToldOrConflict } from "./conflict.tsx";
 import { isMute, MutePrinter } from "./mute-printer.tsx";
 import { Advanced } from "./advanced.tsx";
-import { type Naming, TitledNameInput, TitleInput, titleOf } from "./name-input.tsx";
+import { type NameAndTitle, TitledNameInput, TitleInput, titleOf } from "./name-input.tsx";
 import { changedUse, HoursAndClearance, currentUse } from "./printer-hours.tsx";
 import { usePermissions } from "./permissions.tsx";
 import { SiteInput, useSite } from "./printer-site.tsx";
 import { PrinterSnmp } from "./printer-snmp.tsx";
-import { isTyped, type SnmpTyped } from "./snmp-typed.ts";
+import { isTyped, type SnmpFields } from "./snmp-typed.ts";
 
 interface Props {
   readonly printer?: PrinterView;
@@ -55,7 +55,7 @@ export function PrinterForm({ printer, done, anew }: Props) {
   const [use, setUse] = useState(currentUse(printer));
   const [site, setSite] = useSite(printer);
   const [known, setKnown] = useState(printer?.snmp);
-  const [snmp, setSnmp] = useState<SnmpTyped>();
+  const [snmp, setSnmp] = useState<SnmpFields>();
   const joined = useQueueToJoin();
   const [version, setVersion] = useState(printer?.version ?? 0);
   const { mutate, data, error, isPending } = useAct(
@@ -133,7 +133,15 @@ export function PrinterForm({ printer, done, anew }: Props) {
 }
 
 /** The name of its address never changes. */
-function Name({ isNew, naming, change }: { readonly isNew: boolean; readonly naming: Naming; readonly change: (naming: Naming) => void }) {
+function Name({
+  isNew,
+  naming,
+  change,
+}: {
+  readonly isNew: boolean;
+  readonly naming: NameAndTitle;
+  readonly change: (naming: NameAndTitle) => void;
+}) {
   const { say } = useWords();
   if (isNew) return <TitledNameInput value={naming} change={change} hint={say("place.title.hint")} />;
   return <TitleInput value={naming.title} change={(title) => change({ ...naming, title })} />;
@@ -160,7 +168,7 @@ function useQueueToJoin() {
   const pull = queues?.filter(({ mode }) => mode === "pull") ?? [];
   const usual = pull.find((each) => each.default)?.name ?? (queues?.length === 0 ? ownQueue : null);
   const value = chosen === undefined ? usual : chosen;
-  const join = async (printer: Naming): Promise<void> => {
+  const join = async (printer: NameAndTitle): Promise<void> => {
     if (!may) return;
     const queue = pull.find(({ name }) => name === value);
     if (queue) await joinQueue(queue, printer.name);
@@ -190,7 +198,7 @@ function Joined({ pull, value, setQueue }: Omit<ReturnType<typeof useQueueToJoin
 const joinQueue = ({ name, mode, printers }: QueueView, printer: string) =>
   ask("PUT /api/v1/queues/{queue}", { params: { queue: name }, body: { mode, printers: [...new Set([...printers, printer])] } });
 
-function addOwnQueue(printer: Naming, queues: readonly QueueView[]) {
+function addOwnQueue(printer: NameAndTitle, queues: readonly QueueView[]) {
   const isTaken = (name: string): boolean => queues.some((queue) => queue.name === name);
   let queue = printer.name;
   for (let n = 2; isTaken(queue); n++) queue = `${printer.name}-${n}`;

@@ -2,7 +2,7 @@
 import { Button, Fieldset, Group, NativeSelect, PasswordInput, Stack, Text, TextInput } from "@mantine/core";
 import type { PrinterView } from "../../daemon/api/contract/printing.ts";
 import { useWords } from "../shared/words.tsx";
-import type { SnmpAuthentication, SnmpTyped } from "./snmp-typed.ts";
+import type { SnmpAuthentication, SnmpFields } from "./snmp-typed.ts";
 
 const authentications: readonly { readonly value: SnmpAuthentication; readonly label: string }[] = [
   { value: "sha256", label: "SHA-256" },
@@ -13,8 +13,8 @@ const authentications: readonly { readonly value: SnmpAuthentication; readonly l
 interface Props {
   readonly known: PrinterView["snmp"];
   /** undefined: it stays as it is. */
-  readonly typed: SnmpTyped | undefined;
-  readonly type: (typed: SnmpTyped | undefined) => void;
+  readonly typed: SnmpFields | undefined;
+  readonly type: (typed: SnmpFields | undefined) => void;
 }
 
 export function PrinterSnmp({ known, typed, type }: Props) {

@@ -127,14 +127,14 @@ export function QueueForm({ queue, first = false, done, anew }: Props) {
   );
 }
 
-interface StandingProps {
+interface QueueStateProps {
   readonly closed: boolean;
   readonly setClosed: (closed: boolean) => void;
   readonly paused: boolean;
   readonly setPaused: (paused: boolean) => void;
 }
 
-function Standing({ closed, setClosed, paused, setPaused }: StandingProps) {
+function Standing({ closed, setClosed, paused, setPaused }: QueueStateProps) {
   const { say } = useWords();
   return (
     <>

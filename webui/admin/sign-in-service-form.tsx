@@ -23,7 +23,7 @@ import { Copied } from "../shared/copied.tsx";
 import { useWords } from "../shared/words.tsx";
 import { Advanced } from "./advanced.tsx";
 import { ToldOrConflict } from "./conflict.tsx";
-import { type Naming, TitledNameInput, titleOf } from "./name-input.tsx";
+import { type NameAndTitle, TitledNameInput, titleOf } from "./name-input.tsx";
 import { Remove } from "./remove.tsx";
 
 type Kind = SignInServiceView["kind"];
@@ -63,7 +63,7 @@ function bodyOf({ secret, metadata, client, certificate, signOut, ...draft }: Dr
 
 export function SignInServiceForm({ service, done, added, anew }: Props) {
   const { say } = useWords();
-  const [naming, setNaming] = useState<Naming>({ name: service?.name ?? "", title: service?.title ?? "" });
+  const [naming, setNaming] = useState<NameAndTitle>({ name: service?.name ?? "", title: service?.title ?? "" });
   const [draft, setDraft] = useState(draftOf(service));
   const put = (part: Partial<Draft>): void => setDraft((before) => ({ ...before, ...part }));
   const [version] = useState(service?.version ?? 0);
@@ -112,8 +112,8 @@ interface PartProps {
 }
 
 interface NameProps extends PartProps {
-  readonly naming: Naming;
-  readonly setNaming: (naming: Naming) => void;
+  readonly naming: NameAndTitle;
+  readonly setNaming: (naming: NameAndTitle) => void;
   readonly isNew: boolean;
 }
 

@@ -3,7 +3,7 @@ import type { PrinterView } from "../../daemon/api/contract/printing.ts";
 
 export type SnmpAuthentication = NonNullable<NonNullable<PrinterView["snmp"]>["authentication"]>;
 
-export interface SnmpTyped {
+export interface SnmpFields {
   readonly user: string;
   readonly authentication: SnmpAuthentication;
   readonly password: string;
@@ -11,5 +11,5 @@ export interface SnmpTyped {
 }
 
 /** Says whether a user was typed: opened fields without a password keep the one that the box has, which is never shown. */
-export const isTyped = (known: PrinterView["snmp"], { user, authentication, password, encryption }: SnmpTyped): boolean =>
+export const isTyped = (known: PrinterView["snmp"], { user, authentication, password, encryption }: SnmpFields): boolean =>
   password !== "" || encryption !== "" || user !== known?.user || authentication !== known.authentication;

@@ -52,14 +52,14 @@ export function Head({
 }
 
 /** The list says it itself where no document waits. */
-const isCopierShown = (screen: Signed): boolean => screen.state === "list" && screen.jobs === 0;
+const isCopierShown = (screen: SignedInScreen): boolean => screen.state === "list" && screen.jobs === 0;
 
-type Signed = Extract<KioskScreen, { readonly person: string }>;
+type SignedInScreen = Extract<KioskScreen, { readonly person: string }>;
 
 function Person({
   screen: { person, credit, coins, copied },
 }: {
-  readonly screen: Pick<Signed, "person" | "credit" | "coins"> & { readonly copied?: Signed["copied"] | undefined };
+  readonly screen: Pick<SignedInScreen, "person" | "credit" | "coins"> & { readonly copied?: SignedInScreen["copied"] | undefined };
 }) {
   const { say, money } = useWording();
   return (
@@ -100,7 +100,7 @@ function Credit({ credit }: { readonly credit: string }) {
 }
 
 /** Gives the coins of this visit back, where the device has change. */
-function CoinReturn({ coins }: Pick<Signed, "coins">) {
+function CoinReturn({ coins }: Pick<SignedInScreen, "coins">) {
   const { say } = useWording();
   if (!coins?.returnable) return undefined;
   return (

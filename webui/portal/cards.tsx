@@ -13,11 +13,11 @@ const readEveryMs = 1_000;
 
 type CardChange = { readonly add: string } | { readonly remove: string } | { readonly wait: string } | { readonly is: "mine" | "not-mine" };
 
-const act = (deed: CardChange): Promise<unknown> => {
-  if ("add" in deed) return ask("POST /api/v1/me/cards", { body: { number: deed.add } });
-  if ("remove" in deed) return ask("DELETE /api/v1/me/cards/{card}", { params: { card: deed.remove } });
-  if ("wait" in deed) return ask("POST /api/v1/me/cards/reading", { body: { terminal: deed.wait } });
-  return deed.is === "mine" ? ask("POST /api/v1/me/cards", { body: {} }) : ask("DELETE /api/v1/me/cards/reading");
+const act = (change: CardChange): Promise<unknown> => {
+  if ("add" in change) return ask("POST /api/v1/me/cards", { body: { number: change.add } });
+  if ("remove" in change) return ask("DELETE /api/v1/me/cards/{card}", { params: { card: change.remove } });
+  if ("wait" in change) return ask("POST /api/v1/me/cards/reading", { body: { terminal: change.wait } });
+  return change.is === "mine" ? ask("POST /api/v1/me/cards", { body: {} }) : ask("DELETE /api/v1/me/cards/reading");
 };
 
 export function Cards() {
@@ -113,7 +113,7 @@ function One({ card: { ends, addedAt }, remove }: OneProps) {
 
 interface ReaderProps {
   readonly data: { readonly terminals: readonly string[]; readonly reading?: { readonly terminal: string; readonly ends?: string } };
-  readonly act: (deed: CardChange) => void;
+  readonly act: (change: CardChange) => void;
 }
 
 function Reader({ data: { terminals, reading }, act: go }: ReaderProps) {

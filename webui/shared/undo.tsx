@@ -18,33 +18,33 @@ interface UndoableAct {
 /** Time for which a notice without an undo stays: twice what a long sentence takes. */
 const readMs = 15_000;
 
-const Context = createContext<(deed: UndoableAct) => void>(() => undefined);
-export const useUndo = (): ((deed: UndoableAct) => void) => useContext(Context);
+const Context = createContext<(undoable: UndoableAct) => void>(() => undefined);
+export const useUndo = (): ((undoable: UndoableAct) => void) => useContext(Context);
 
 export function Undoing({ children }: { readonly children: ReactNode }) {
-  const [deed, setDeed] = useState<UndoableAct>();
+  const [undoable, setUndoable] = useState<UndoableAct>();
   return (
-    <Context value={setDeed}>
+    <Context value={setUndoable}>
       {children}
-      <div role="status">{deed && <Bar key={deed.sentence} deed={deed} close={() => setDeed(undefined)} />}</div>
+      <div role="status">{undoable && <Bar key={undoable.sentence} undoable={undoable} close={() => setUndoable(undefined)} />}</div>
     </Context>
   );
 }
 
-function Bar({ deed, close }: { readonly deed: UndoableAct; readonly close: () => void }) {
+function Bar({ undoable, close }: { readonly undoable: UndoableAct; readonly close: () => void }) {
   const { say } = useWords();
   const leave = useEffectEvent(close);
   useEffect(() => {
-    if (deed.undo && deed.withinMs === undefined) return;
-    const timer = setTimeout(() => leave(), deed.withinMs ?? readMs);
+    if (undoable.undo && undoable.withinMs === undefined) return;
+    const timer = setTimeout(() => leave(), undoable.withinMs ?? readMs);
     return () => clearTimeout(timer);
-  }, [deed]);
-  const { mutate, error, isPending } = useAct(async () => deed.undo?.(), close);
+  }, [undoable]);
+  const { mutate, error, isPending } = useAct(async () => undoable.undo?.(), close);
   return (
     <Paper className={classes.bar} shadow="sm" p="sm" withBorder>
       <Group wrap="nowrap">
-        <Text flex={1}>{deed.sentence}</Text>
-        {deed.undo && (
+        <Text flex={1}>{undoable.sentence}</Text>
+        {undoable.undo && (
           <Button variant="light" leftSection={<IconArrowBackUp size={18} aria-hidden />} loading={isPending} onClick={() => mutate()}>
             {say("page.undo")}
           </Button>

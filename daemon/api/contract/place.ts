@@ -13,7 +13,7 @@ const placeView = z
     currencyFixed: z.boolean(),
   })
   .meta({ id: "Place" });
-export type PlaceView = z.output<typeof placeView>;
+export type LocaleView = z.output<typeof placeView>;
 
 export const placeRoutes = routes({
   "GET /api/v1/place": { ...operator, summary: "Language, currency and time zone of the place", answer: placeView },

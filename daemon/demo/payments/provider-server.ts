@@ -44,7 +44,7 @@ export interface ProviderServer extends AsyncDisposable {
   away: boolean;
 }
 
-export type Answering = (request: IncomingMessage, url: URL, body: string, server: ProviderServer) => Answer | undefined;
+export type ProviderHandler = (request: IncomingMessage, url: URL, body: string, server: ProviderServer) => Answer | undefined;
 
 export const textOf = async (request: IncomingMessage): Promise<string> => {
   const chunks: Buffer[] = [];
@@ -54,7 +54,7 @@ export const textOf = async (request: IncomingMessage): Promise<string> => {
 
 /** `ended`: hears of each payment that somebody ended at its page. `host`: where it listens; absent: for this machine alone. */
 export async function startProvider(
-  answer: Answering,
+  answer: ProviderHandler,
   ended: (payment: ProviderPayment) => Promise<void>,
   host = "127.0.0.1",
 ): Promise<ProviderServer> {

@@ -19,7 +19,7 @@ export interface AdvertisedQueue {
 /** Subtypes under which it is found: AirPrint looks only for the second. */
 export const subtypes: readonly string[] = ["print", "universal"];
 
-interface Door {
+interface Endpoint {
   readonly type: AdvertisedQueue["type"];
   readonly port: number;
 }
@@ -52,7 +52,7 @@ const largestPaper = (media: QueueOffer["media"]): string =>
 /** No device sends these to a printer: people do, to their page. */
 const unsent: ReadonlySet<string> = new Set([...officeFormats, "application/octet-stream"]);
 
-export function advertised(offer: QueueOffer, identity: string, { type, port }: Door, web: string | undefined): AdvertisedQueue {
+export function advertised(offer: QueueOffer, identity: string, { type, port }: Endpoint, web: string | undefined): AdvertisedQueue {
   const { queue, makeModel, formats, color, duplex, media } = offer;
   const uuid = identityOf(identity, queue.name);
   const asks = type === "ipps" && queue.leastStrength === "proven";

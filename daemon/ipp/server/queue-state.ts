@@ -3,7 +3,7 @@
 import type { Queue } from "../../domain/printing.ts";
 import type { PrinterCondition } from "../../printing/printers/printer-monitor.ts";
 
-export interface QueueStanding {
+export interface QueueState {
   readonly state: "idle" | "processing" | "stopped";
   readonly reasons: readonly string[];
 }
@@ -11,7 +11,7 @@ export interface QueueStanding {
 /** RFC 8011 §5.4.12: the box goes on trying to reach it. */
 const silent = "connecting-to-device";
 
-export function queueState(queue: Queue, conditions: readonly PrinterCondition[], processing: boolean): QueueStanding {
+export function queueState(queue: Queue, conditions: readonly PrinterCondition[], processing: boolean): QueueState {
   if (queue.pausedSince === 0) return { state: "stopped", reasons: ["paused"] };
   const held = queue.pausedSince ? ["hold-new-jobs"] : [];
   const [printer] = conditions;

@@ -117,9 +117,9 @@ export function createIppServer(parts: IppServerParts): IppServer {
   };
   const server = tls ? secureServer(options, tls) : createServer(options);
   server.maxConnections = limits.connections;
-  const crowd = new ConnectionLimiter(limits.connectionsPerAddress);
+  const limiter = new ConnectionLimiter(limits.connectionsPerAddress);
   // On "connection" the TLS handshake is still to come.
-  server.on("connection", (socket: Socket) => crowd.admit(socket));
+  server.on("connection", (socket: Socket) => limiter.admit(socket));
   server.on("request", (request, response) => handle(request, response, false));
   server.on("checkContinue", (request, response) => handle(request, response, true));
   server.on("clientError", (_error, socket) => {

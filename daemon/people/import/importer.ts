@@ -290,8 +290,9 @@ export class PeopleImporter {
     const { accounting } = this.#deps;
     const user = accounting.ask({ name: "user", id });
     if (!user || user.closed) return undefined;
-    const purse = accounting.ask({ name: "purse", user: id });
-    const isUsed = accounting.ask({ name: "jobs", user: id }).length > 0 || (purse?.balance ?? 0) !== 0 || (purse?.reserved ?? 0) !== 0;
+    const userCredit = accounting.ask({ name: "user-credit", user: id });
+    const isUsed =
+      accounting.ask({ name: "jobs", user: id }).length > 0 || (userCredit?.balance ?? 0) !== 0 || (userCredit?.reserved ?? 0) !== 0;
     return !isUsed && !isRefusal(await accounting.propose({ name: "close-user", by, user: id, jobs: [], reason: "import undone" }));
   }
 }

@@ -71,13 +71,13 @@ export class OpeningCredits {
   async takeBack({ user, id, amount }: GivenCredit, by: Actor, reason: string): Promise<boolean | undefined> {
     if (!this.#deps.isBooked(id as CommandId)) return undefined;
     const { accounting } = this.#deps;
-    const { reserved = 0 } = accounting.ask({ name: "purse", user }) ?? {};
+    const { reserved = 0 } = accounting.ask({ name: "user-credit", user }) ?? {};
     if (reserved !== 0 || this.#balance(user) !== amount) return false;
     const back = { name: "adjust", by, user, reason, id: backOf(id), amount: money(-amount) } as const;
     return !isRefusal(await accounting.propose(back));
   }
 
-  #balance = (user: UserId): Money => this.#deps.accounting.ask({ name: "purse", user })?.balance ?? money(0);
+  #balance = (user: UserId): Money => this.#deps.accounting.ask({ name: "user-credit", user })?.balance ?? money(0);
 
   #next = (from: string, user: UserId): string | undefined => nextGift(this.#deps.isBooked, `opening.${from}.${user}`);
 }

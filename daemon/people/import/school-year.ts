@@ -183,7 +183,7 @@ export class SchoolYear {
     const { accounting } = this.#deps;
     const listed = rows.flatMap(({ login }) => accounting.ask({ name: "user-by-login", login })?.id ?? []);
     const people = new Set([...members.map(({ id }) => id), ...listed]);
-    const credit = [...people].reduce((sum, user) => sum + (accounting.ask({ name: "purse", user })?.balance ?? 0), 0);
+    const credit = [...people].reduce((sum, user) => sum + (accounting.ask({ name: "user-credit", user })?.balance ?? 0), 0);
     return { people: members.length, credit };
   }
 }

@@ -4,10 +4,14 @@ import type { Actor } from "../../domain/ledger.ts";
 import { isRefusal } from "../../domain/refusal.ts";
 import type { UnitStep } from "./import-records.ts";
 
-type Door = Pick<Accounting, "ask" | "propose">;
+type StateAccess = Pick<Accounting, "ask" | "propose">;
 
 /** false: it has members, prints or another budget since, and stays. undefined: the import never came to it. */
-export async function takeBackUnit(accounting: Door, { kind, name, isNew, quota }: UnitStep, by: Actor): Promise<boolean | undefined> {
+export async function takeBackUnit(
+  accounting: StateAccess,
+  { kind, name, isNew, quota }: UnitStep,
+  by: Actor,
+): Promise<boolean | undefined> {
   const found = accounting.ask({ name: "unit", kind, unit: name });
   const owner = quota?.after.owner;
   const now = owner && accounting.ask({ name: "quotas" }).find((each) => each.owner.kind === owner.kind && each.owner.name === owner.name);

@@ -233,7 +233,7 @@ export class SourceRuns {
     };
   }
 
-  async #compare(source: Source, full: boolean, since?: string): Promise<Compared | SourceProblem> {
+  async #compare(source: Source, full: boolean, since?: string): Promise<RunComparison | SourceProblem> {
     const { known, units } = await this.#knownFrom(source.name);
     const comparison = new Comparison(known, (person) => this.#digest(person));
     const pages = await this.#read(source, full ? undefined : since);
@@ -260,7 +260,7 @@ export class SourceRuns {
   }
 
   /** People whom the source gave before, by their ids there, and what they belong to by it. */
-  async #knownFrom(source: SourceName): Promise<Pick<Compared, "known" | "units">> {
+  async #knownFrom(source: SourceName): Promise<Pick<RunComparison, "known" | "units">> {
     const { accounting, clock } = this.#deps;
     const known = new Map<string, KnownPerson>();
     const units = new SourceUnits();
@@ -346,7 +346,7 @@ export class SourceRuns {
 
 type RunAct = { readonly by: Actor; readonly source: SourceName; readonly run: number };
 
-interface Compared {
+interface RunComparison {
   readonly comparison: Comparison;
   readonly known: ReadonlyMap<string, KnownPerson>;
   readonly units: SourceUnits;

@@ -12,7 +12,7 @@ import { plainPdf, plainText } from "./plain-pdf.ts";
 import type { PrinterDevice, PrintOrder } from "../printers/drivers/contract.ts";
 
 export interface TestPageParts {
-  readonly delivery: Pick<Delivery, "alone">;
+  readonly delivery: Pick<Delivery, "runExclusive">;
   readonly clock: Clock;
   readonly random: Random;
   readonly log: Log;
@@ -31,7 +31,7 @@ export async function printTestPage(
   const reference = `test-page.${uuidv7(clock.now(), random)}` as ReservationId;
   let begun = false;
   const reason = await delivery
-    .alone(printer, signal, (device) => {
+    .runExclusive(printer, signal, (device) => {
       begun = true;
       return failureOf(device, { reference, printer, by, at: clock.now() }, signal);
     })

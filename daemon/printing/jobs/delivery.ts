@@ -9,7 +9,7 @@ import { Fault } from "../../runtime/faults.ts";
 import type { Log } from "../../runtime/log.ts";
 import type { CoverSheets } from "./cover-sheet.ts";
 import { beginWatch, type DeliveryLimits, nextStep, seeProgress, usualLimits } from "./delivery-policy.ts";
-import { createLanes } from "../printers/printer-queues.ts";
+import { createPrinterQueues } from "../printers/printer-queues.ts";
 import { createStandstills } from "./stopped-printers.ts";
 import type { JobWatcher, PrinterDevice, PrintOrder, Progress } from "../printers/drivers/contract.ts";
 
@@ -30,7 +30,7 @@ export interface DeliveryDeps {
   readonly limits?: DeliveryLimits;
 }
 
-export interface DeliveryFollowing {
+export interface DeliveryObserver {
   readonly progress: (progress: Progress) => void;
   /** Stop and refund: the printer is asked to cancel. */
   readonly signal: AbortSignal;
@@ -47,7 +47,7 @@ export interface Delivery {
     order: PrintOrder,
     job: Pick<Job, "id">,
     reservation: Pick<Reservation, "id" | "printer">,
-    following: DeliveryFollowing,
+    following: DeliveryObserver,
   ): Promise<Evidence>;
   /**
    * After a restart, at the address the job was sent to, under the same policy for a printer that stands still. Sends nothing, so it waits for no other job: someone's money is
@@ -61,7 +61,7 @@ export interface Delivery {
     stop?: AbortSignal,
   ): Promise<Evidence>;
   /** Has the printer to itself, for a calibration print. */
-  alone<T>(printer: PrinterName, signal: AbortSignal, act: (device: PrinterDevice) => Promise<T>): Promise<T>;
+  runExclusive<T>(printer: PrinterName, signal: AbortSignal, act: (device: PrinterDevice) => Promise<T>): Promise<T>;
   /** A job that waits for this printer has it next, or right after another one. False: it does not wait there. */
   next(printer: PrinterName, job: JobId, after?: JobId): boolean;
   /** Jobs that have or wait for this printer. */
@@ -74,7 +74,7 @@ const driverGraceMs = 180_000;
 export function createDelivery(deps: DeliveryDeps): Delivery {
   const { clock, log, deviceFor, record } = deps;
   const limits = deps.limits ?? usualLimits;
-  const lanes = createLanes<PrinterName>(clock);
+  const queues = createPrinterQueues<PrinterName>(clock);
   const standstills = createStandstills();
   const note = (printer: PrinterName, progress: Progress | undefined): void => {
     standstills.note(printer, progress);
@@ -111,7 +111,7 @@ export function createDelivery(deps: DeliveryDeps): Delivery {
         if (judge(evidence, order.expected, undefined).impressions > 0) deps.cover?.followed(job.id, printer);
         return evidence;
       };
-      return lanes.alone(printer, following.signal, waiting, print, job.id).finally(begun);
+      return queues.runExclusive(printer, following.signal, waiting, print, job.id).finally(begun);
     },
 
     async recall(reservation, handle, uri, stop) {
@@ -123,20 +123,20 @@ export function createDelivery(deps: DeliveryDeps): Delivery {
       ).finally(answered.end);
     },
 
-    alone: (printer, signal, act) =>
-      lanes.alone(
+    runExclusive: (printer, signal, act) =>
+      queues.runExclusive(
         printer,
         signal,
         () => undefined,
         () => act(deviceFor(printer)),
       ),
-    next: (printer, job, after) => lanes.next(printer, job, after),
-    waitingAt: (printer) => lanes.length(printer),
+    next: (printer, job, after) => queues.next(printer, job, after),
+    waitingAt: (printer) => queues.length(printer),
   };
 }
 
 /** A driver that is told to stop before it has found the job asks the printer nothing, and could cancel nothing. */
-function answeredFirst(stop: AbortSignal | undefined): Pick<DeliveryFollowing, "progress" | "signal"> & { readonly end: () => void } {
+function answeredFirst(stop: AbortSignal | undefined): Pick<DeliveryObserver, "progress" | "signal"> & { readonly end: () => void } {
   const cancel = new AbortController();
   let isFound = false;
   const pass = (): void => {
@@ -173,7 +173,7 @@ async function supervise(
   { clock, log }: Pick<DeliveryDeps, "clock" | "log">,
   limits: DeliveryLimits,
   expected: PrintOrder["expected"],
-  following: DeliveryFollowing,
+  following: DeliveryObserver,
   printer: PrinterName,
   run: Run,
 ): Promise<Evidence> {

@@ -115,7 +115,7 @@ export class Releases {
   async release(request: ReleaseRequest): Promise<RunningRelease | Refusal> {
     const { job: id } = request;
     // Waits for a request that is being answered: the box itself asks, too, and may be refused where a user is not.
-    return this.#alone(id, async () => {
+    return this.#exclusive(id, async () => {
       if (this.#stopped || this.#running.has(id)) return refuse("job-not-possible");
       const reserved = await this.#reserve(request);
       if (isRefusal(reserved)) return reserved;
@@ -132,7 +132,7 @@ export class Releases {
   async releaseOnce(request: OnceRequest): Promise<ReservationAnswer | Refusal> {
     const { job: id } = request;
     const { accounting } = this.#deps;
-    return this.#alone(id, async () => {
+    return this.#exclusive(id, async () => {
       await this.#cleared(id);
       if (this.#stopped) return refuse("job-not-possible");
       const before = accounting.ask({ name: "job", id });
@@ -158,7 +158,7 @@ export class Releases {
     await running.done.catch(() => undefined);
   }
 
-  async #alone<T>(job: JobId, act: () => Promise<T>): Promise<T> {
+  async #exclusive<T>(job: JobId, act: () => Promise<T>): Promise<T> {
     while (this.#deciding.has(job)) await this.#deciding.get(job);
     const { promise, resolve } = Promise.withResolvers<void>();
     this.#deciding.set(job, promise);
@@ -279,7 +279,7 @@ export class Releases {
 
   /** Settles for recovery. No release of the job begins until its delivery record is removed, which would remove the new one, too. */
   settle(job: JobId, reservation: Pick<Reservation, "id" | "by">, evidence: Evidence): Promise<SettlementAnswer> {
-    return this.#alone(job, () => this.#settle(job, reservation, evidence));
+    return this.#exclusive(job, () => this.#settle(job, reservation, evidence));
   }
 
   /** Commits the end of a reservation, asking until the store can answer, and forgets the delivery. */

@@ -135,13 +135,13 @@ export class PrinterMonitor {
   }
 
   /** Prints the calibration pages while the printer is left alone. */
-  async calibrate(name: PrinterName, delivery: Pick<Delivery, "alone">): Promise<CountingProfile | Refusal> {
+  async calibrate(name: PrinterName, delivery: Pick<Delivery, "runExclusive">): Promise<CountingProfile | Refusal> {
     const { clock, random } = this.#parts;
     const signal = clock.timeout(calibrateMs);
     const reference = (): ReservationId => `calibration.${uuidv7(clock.now(), random)}` as ReservationId;
     const refused = (reason: string): Refusal => refuse("printer-not-calibrated", { name, reason });
     const result = await delivery
-      .alone(name, signal, (device) => calibrate({ device, clock, reference }, { progress: () => {}, signal }))
+      .runExclusive(name, signal, (device) => calibrate({ device, clock, reference }, { progress: () => {}, signal }))
       .catch((error: unknown) => {
         if (!isFault(error) || error.trouble === undefined) throw error;
         this.#parts.log.warn("printer not calibrated", { printer: name, error });

@@ -4,10 +4,10 @@ import { Fault } from "../../runtime/faults.ts";
 
 export interface PrinterQueues<Name> {
   /**
-   * Runs `act` when the lane is free. `waiting` is told how many are ahead, first and whenever that changes. Throws Fault overloaded when too
+   * Runs `act` when the printer is free. `waiting` is told how many are ahead, first and whenever that changes. Throws Fault overloaded when too
    * many wait or the wait was too long, and Fault printer-failed when the signal aborted first: `act` was not called. `who`: for `next`.
    */
-  alone<T>(name: Name, signal: AbortSignal, waiting: (ahead: number) => void, act: () => Promise<T>, who?: string): Promise<T>;
+  runExclusive<T>(name: Name, signal: AbortSignal, waiting: (ahead: number) => void, act: () => Promise<T>, who?: string): Promise<T>;
   /** Moves a waiting job to the front, or right after another. False: it does not wait there. */
   next(name: Name, who: string, after?: string): boolean;
   length(name: Name): number;
@@ -20,40 +20,45 @@ export const longestWaitMs = 30 * 60_000;
 
 const givenUp = (): Fault => new Fault("printer-failed", "given up while waiting for the printer", { retry: "later" });
 
-interface Turn {
+interface QueueEntry {
   readonly who: string | undefined;
   ahead: number;
   readonly tell: (ahead: number) => void;
   readonly begin: () => void;
 }
 
-export function createLanes<Name>(clock: Clock): PrinterQueues<Name> {
-  /** The first of each lane is running. */
-  const lanes = new Map<Name, Turn[]>();
+export function createPrinterQueues<Name>(clock: Clock): PrinterQueues<Name> {
+  /** The first of each queue is running. */
+  const queues = new Map<Name, QueueEntry[]>();
 
-  const count = (lane: readonly Turn[]): void => {
-    for (const [ahead, each] of lane.entries()) if (ahead > 0 && ahead !== each.ahead) each.tell((each.ahead = ahead));
+  const count = (queue: readonly QueueEntry[]): void => {
+    for (const [ahead, each] of queue.entries()) if (ahead > 0 && ahead !== each.ahead) each.tell((each.ahead = ahead));
   };
 
-  const leave = (name: Name, turn: Turn): void => {
-    const lane = lanes.get(name) ?? [];
-    const at = lane.indexOf(turn);
-    lane.splice(at, 1);
-    if (lane.length === 0) lanes.delete(name);
-    if (at === 0) lane[0]?.begin();
-    count(lane);
+  const leave = (name: Name, entry: QueueEntry): void => {
+    const queue = queues.get(name) ?? [];
+    const at = queue.indexOf(entry);
+    queue.splice(at, 1);
+    if (queue.length === 0) queues.delete(name);
+    if (at === 0) queue[0]?.begin();
+    count(queue);
   };
 
-  const turnOf = (name: Name, signal: AbortSignal, tell: (ahead: number) => void, who?: string): { turn: Turn; reached: Promise<void> } => {
-    const lane = lanes.get(name) ?? [];
-    if (lane.length > mostWaiting)
+  const enqueue = (
+    name: Name,
+    signal: AbortSignal,
+    tell: (ahead: number) => void,
+    who?: string,
+  ): { entry: QueueEntry; reached: Promise<void> } => {
+    const queue = queues.get(name) ?? [];
+    if (queue.length > mostWaiting)
       throw new Fault("overloaded", `${mostWaiting} jobs wait for this printer already`, { retry: "later", trouble: "printer-busy" });
-    lanes.set(name, lane);
+    queues.set(name, queue);
     let begin = (): void => undefined;
     const reached = new Promise<void>((resolve, reject) => {
       const giveUp = (fault: Fault): void => {
         stopTimer();
-        leave(name, turn);
+        leave(name, entry);
         reject(fault);
       };
       const abort = (): void => giveUp(givenUp());
@@ -68,34 +73,34 @@ export function createLanes<Name>(clock: Clock): PrinterQueues<Name> {
         resolve();
       };
     });
-    const turn: Turn = { who, ahead: lane.length, tell, begin: () => begin() };
-    lane.push(turn);
-    if (turn.ahead === 0) turn.begin();
-    else tell(turn.ahead);
-    return { turn, reached };
+    const entry: QueueEntry = { who, ahead: queue.length, tell, begin: () => begin() };
+    queue.push(entry);
+    if (entry.ahead === 0) entry.begin();
+    else tell(entry.ahead);
+    return { entry, reached };
   };
 
   return {
-    async alone(name, signal, waiting, act, who) {
+    async runExclusive(name, signal, waiting, act, who) {
       if (signal.aborted) throw givenUp();
-      const { turn, reached } = turnOf(name, signal, waiting, who);
+      const { entry, reached } = enqueue(name, signal, waiting, who);
       await reached;
       try {
         return await act();
       } finally {
-        leave(name, turn);
+        leave(name, entry);
       }
     },
     next(name, who, after) {
-      const lane = lanes.get(name) ?? [];
-      const before = after === undefined ? 0 : lane.findIndex((turn) => turn.who === after);
-      const at = lane.findIndex((turn, i) => i > 0 && turn.who === who);
-      const [turn] = at < 0 || before < 0 || at === before ? [] : lane.splice(at, 1);
-      if (!turn) return false;
-      lane.splice(at < before ? before : before + 1, 0, turn);
-      count(lane);
+      const queue = queues.get(name) ?? [];
+      const before = after === undefined ? 0 : queue.findIndex((entry) => entry.who === after);
+      const at = queue.findIndex((entry, i) => i > 0 && entry.who === who);
+      const [entry] = at < 0 || before < 0 || at === before ? [] : queue.splice(at, 1);
+      if (!entry) return false;
+      queue.splice(at < before ? before : before + 1, 0, entry);
+      count(queue);
       return true;
     },
-    length: (name) => lanes.get(name)?.length ?? 0,
+    length: (name) => queues.get(name)?.length ?? 0,
   };
 }

@@ -63,7 +63,7 @@ export class Spool {
   private readonly log: Log;
   private readonly room: SpoolQuota;
   private readonly entriesSync: DirectorySync;
-  private readonly scribe: SmallFileWriter;
+  private readonly smallFiles: SmallFileWriter;
   private readonly numbers: JobNumbers;
   /** Files that stood here at start and are not counted yet hold undefined. */
   private readonly entries: Map<JobId, Entry | undefined>;
@@ -80,7 +80,7 @@ export class Spool {
   private constructor(parts: SpoolParts, directory: DirectorySync, numbers: JobNumbers, ids: readonly JobId[], drawn: readonly JobId[]) {
     this.directory = parts.directory;
     this.keys = spoolKeys(parts.boxKey);
-    this.scribe = new SmallFileWriter(parts.directory, this.keys, parts.clock);
+    this.smallFiles = new SmallFileWriter(parts.directory, this.keys, parts.clock);
     this.random = parts.random;
     this.log = parts.log;
     this.entriesSync = directory;
@@ -226,7 +226,7 @@ export class Spool {
     await Promise.all([...this.writing.values()].map((writer) => writer.leave()));
     await this.counted;
     await this.numbers.close();
-    await this.scribe.close();
+    await this.smallFiles.close();
     await this.entriesSync.close();
   }
 
@@ -251,7 +251,7 @@ export class Spool {
       person,
       room: this.room,
       directory: this.entriesSync,
-      scribe: this.scribe,
+      smallFiles: this.smallFiles,
       ended,
     };
     const writer = new SpoolWriter(parts);

@@ -32,7 +32,7 @@ export interface SpoolWriterParts {
   readonly person: string;
   readonly room: SpoolQuota;
   readonly directory: DirectorySync;
-  readonly scribe: Pick<SmallFileWriter, "write">;
+  readonly smallFiles: Pick<SmallFileWriter, "write">;
   /** Told once, when the file is whole or gone (`bytes` undefined). */
   readonly ended: (id: JobId, bytes: number | undefined) => void;
 }
@@ -205,7 +205,7 @@ export class SpoolWriter implements SpoolFile {
     this.begun = true;
     const chunks = this.plain;
     this.plain = [];
-    const { bytes, hash, fileBytes } = await this.parts.scribe.write({ ...this.cover, format }, chunks);
+    const { bytes, hash, fileBytes } = await this.parts.smallFiles.write({ ...this.cover, format }, chunks);
     this.written = fileBytes;
     return { bytes, hash };
   }

@@ -82,9 +82,9 @@ const books: { readonly [K in JournalFact["kind"]]: Book<K> } = {
 /** Repeats an act of the journal. One that is no longer possible is dropped: no money depends on it. */
 function act(command: Command<PlainAct>, view: View, stamp: Stamp, past: EarlierRows): void {
   const decide = acts[command.name] as (command: Command, view: View, stamp: Stamp, past: EarlierRows) => unknown;
-  view.deed(
+  view.part(
     stamp.at,
-    (deed, when) => decide(command, deed, when, past),
+    (part, when) => decide(command, part, when, past),
     (answer) => !isRefusal(answer),
   );
 }

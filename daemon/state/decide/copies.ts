@@ -140,7 +140,7 @@ function countInQuotas(
 const isRuledOut = (verdict: CopyVerdict | undefined, sides: Tally): boolean =>
   verdict !== undefined && !(sides.some(({ color, count }) => color && count > 0) ? verdict.allowsColor : verdict.allowed);
 
-interface Reviewed {
+interface CopyReview {
   readonly command: Command<"book-copies">;
   readonly quote: Quote;
   readonly whole: Quote;
@@ -152,7 +152,7 @@ function reviewOf(
   view: View,
   copier: Copier,
   user: User,
-  { command: { service, sides }, quote, whole, isRuledOut }: Reviewed,
+  { command: { service, sides }, quote, whole, isRuledOut }: CopyReview,
 ): CopierReview | undefined {
   const hasColor = service === "copy" && sides.some(({ color, count }) => color && count > 0);
   const needed: readonly PrinterFunction[] = { copy: ["copy" as const], scan: [], fax: ["fax" as const] }[service];

@@ -25,7 +25,7 @@ export function countPrints(command: Command<"count-prints">, view: View, _stamp
   if (command.prints.length > mostCountedAtOnce) return refuse("bad-input", { field: "prints", detail: "too-many", n: mostCountedAtOnce });
   const profile = view.get(keys.price(printer.price));
   const fresh = command.prints.filter(({ job }) => !hasEnded(view, job, past));
-  for (const print of fresh) view.deed(print.at, (deed) => record(command, deed, { printer, profile, print }));
+  for (const print of fresh) view.part(print.at, (part) => record(command, part, { printer, profile, print }));
   return { counted: fresh.length, impressions: fresh.reduce((sum, { impressions }) => sum + impressions, 0) };
 }
 

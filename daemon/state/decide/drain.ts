@@ -52,9 +52,9 @@ interface DrainedEntry {
 function book(command: Command<"drain">, view: View, { entry, epoch, stamp, past }: DrainedEntry): void {
   const at = Math.min(entry.at, stamp.at); // a clock that runs ahead tells no future
   try {
-    view.deed(at, (deed, when) => bookFact(command, deed, { entry, epoch, stamp: when, now: stamp.at, past }));
+    view.part(at, (part, when) => bookFact(command, part, { entry, epoch, stamp: when, now: stamp.at, past }));
   } catch (error) {
     const why = `entry ${entry.sequence} of ${command.box} (${entry.fact.kind}): ${error instanceof Error ? error.message : error}`;
-    view.deed(at, (deed) => raiseAlarm(command, deed, { amount: zero, why, whom: "" }));
+    view.part(at, (part) => raiseAlarm(command, part, { amount: zero, why, whom: "" }));
   }
 }

@@ -148,5 +148,5 @@ export function hasEnded(view: View, job: JobId, past: EarlierRows, by?: Reserva
   return row !== undefined && (by === undefined || row.reservation === by);
 }
 
-/** The deed that ends a job: it leaves one row, in the outbox until it is in the books for ever. */
+/** The act that ends a job: it leaves one row, in the outbox until it is in the books for ever. */
 export const endOf = (job: JobId): CommandId => `job.${job}` as CommandId;

@@ -86,16 +86,16 @@ export function tellRefusal(command: Command<"tell-refusal">, view: View, { secr
   return done;
 }
 
-type ToldMessages = Omit<Message, "at" | "event" | "notice">;
+type MessageContent = Omit<Message, "at" | "event" | "notice">;
 
-export function tell(view: View, user: User, event: NoticeEvent, facts: ToldMessages): void {
+export function tell(view: View, user: User, event: NoticeEvent, facts: MessageContent): void {
   const notice = noticeOf(view, user, event);
   orderMessage(view, user, event, { ...facts, event, notice: "info", at: view.at }, notice !== "none");
   if (notice !== "none") leave(view, user, { ...facts, event, notice });
 }
 
 /** Notifies a user of a document that an administrator deleted, whatever notices they chose. */
-export function tellSurely(view: View, user: User, event: NoticeEvent, facts: ToldMessages): void {
+export function tellSurely(view: View, user: User, event: NoticeEvent, facts: MessageContent): void {
   const notice = noticeOf(view, user, event);
   orderMessage(view, user, event, { ...facts, event, notice: "info", at: view.at }, true);
   leave(view, user, { ...facts, event, notice: notice === "none" ? "info" : notice });

@@ -28,7 +28,7 @@ import { contraLeg, customerLeg, whose } from "./legs.ts";
 import { captureOrder } from "./order-holds.ts";
 import { raiseAlarm } from "./suspense.ts";
 
-/** The deed that ends a reservation, by which the books know its charge. */
+/** The act that ends a reservation, by which the books know its charge. */
 export const settlingOf = (reservation: ReservationId): CommandId => `settle.${reservation}` as CommandId;
 
 export function settleReservation(command: Command<"settle">, view: View, stamp: Stamp): SettlementAnswer | Refusal {

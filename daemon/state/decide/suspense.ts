@@ -10,7 +10,7 @@ import { contraLeg } from "./legs.ts";
 import { audit } from "./users.ts";
 
 export interface SuspendedAct {
-  /** The identity of the deed (see View.append). */
+  /** The identity of the act (see View.append). */
   readonly act: string;
   /** Amount that a user's account lacks; below 0: that they would have paid. */
   readonly amount: Money;

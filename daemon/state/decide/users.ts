@@ -238,7 +238,7 @@ export function forgiveTries(command: Command<"forgive-tries">, view: View): { d
   return done;
 }
 
-/** One line of the log for what an operator did. The identity is the command's own, or the subject's revision counts the deeds. */
+/** One line of the log for what an operator did. The identity is the command's own, or the subject's revision counts the acts. */
 export function audit(view: View, command: Command, act: string, subject: string, detail?: string, reason?: string): void {
   const serial = (view.get(keys.auditCount) ?? 0) + 1;
   view.put(keys.auditCount, serial);

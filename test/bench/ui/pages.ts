@@ -4,7 +4,7 @@ import { password } from "../../e2e/console.ts";
 import { toolPath } from "../../setup/tools.ts";
 import { atMost, type Figure, median, quantile } from "../figure.ts";
 
-export interface Face {
+export interface WebApp {
   readonly name: "portal" | "kiosk" | "console";
   readonly url: string;
   /** Element of the loaded first page. */
@@ -52,7 +52,7 @@ const bytesBefore = (paintedAt: number): string => `performance.getEntriesByType
   .filter(({ name, startTime }) => name.endsWith(".js") && startTime < ${paintedAt})
   .reduce((sum, { encodedBodySize }) => sum + encodedBodySize, 0)`;
 
-export async function faceFigures(browser: Browser, http: string, face: Face, cookie?: string): Promise<Figure[]> {
+export async function faceFigures(browser: Browser, http: string, face: WebApp, cookie?: string): Promise<Figure[]> {
   const paints: number[] = [];
   let bytes = 0;
   for (let i = 0; i < openings; i++) {

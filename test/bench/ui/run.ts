@@ -7,7 +7,16 @@ import { startFakePrinter } from "../../fakes/printer.ts";
 import { bringDebianPackages } from "../../setup/debian.ts";
 import { type Figure, report } from "../figure.ts";
 import { listenerFigures } from "./listeners.ts";
-import { contextOf, type Face, faceFigures, interactionFigure, interactionsOf, openChromium, signIn, watchInteractions } from "./pages.ts";
+import {
+  contextOf,
+  type WebApp,
+  faceFigures,
+  interactionFigure,
+  interactionsOf,
+  openChromium,
+  signIn,
+  watchInteractions,
+} from "./pages.ts";
 import { boxFigures, browserFigures } from "./people.ts";
 import { school } from "./school.ts";
 
@@ -34,9 +43,9 @@ async function figuresOf({ ready: { http }, client }: BoxProcess, chromium: Brow
   const { address } = await client.call("POST /api/v1/terminals/{terminal}/screens", { params: { terminal: "hall" } });
   const boss = await signIn(http, params.login);
   const pupil = await signIn(http, "amelie");
-  const portal: Face = { name: "portal", url: http, stands: "main h1", kilobytes: 150, paintMs: 1_500 };
-  const kiosk: Face = { name: "kiosk", url: address, stands: "main svg[role=img] path", kilobytes: 150, paintMs: 1_200 };
-  const console: Face = { name: "console", url: new URL("/admin", http).href, stands: "main h1", kilobytes: 300, paintMs: 2_500 };
+  const portal: WebApp = { name: "portal", url: http, stands: "main h1", kilobytes: 150, paintMs: 1_500 };
+  const kiosk: WebApp = { name: "kiosk", url: address, stands: "main svg[role=img] path", kilobytes: 150, paintMs: 1_200 };
+  const console: WebApp = { name: "console", url: new URL("/admin", http).href, stands: "main h1", kilobytes: 300, paintMs: 2_500 };
   const figures: Figure[] = [];
   say("the list of people");
   figures.push(...(await boxFigures(http, boss)));
@@ -60,7 +69,7 @@ async function figuresOf({ ready: { http }, client }: BoxProcess, chromium: Brow
   return figures;
 }
 
-async function used(page: Page, face: Face, use: (page: Page) => Promise<void>): Promise<number[]> {
+async function used(page: Page, face: WebApp, use: (page: Page) => Promise<void>): Promise<number[]> {
   await page.goto(face.url);
   await page.locator(face.stands).first().waitFor();
   await watchInteractions(page);

@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { contract, type RouteName } from "../../../daemon/api/contract/index.ts";
 import { type KeyScope, keyScopes } from "../../../daemon/domain/api-key.ts";
-import { ask, browser, type Door, furnished, type ServedBox, served } from "./asking.ts";
+import { ask, browser, type Endpoint, furnished, type ServedBox, served } from "./asking.ts";
 
-async function keyed(it: ServedBox, scopes: readonly KeyScope[], name = scopes.join(".")): Promise<Door & { readonly token: string }> {
+async function keyed(it: ServedBox, scopes: readonly KeyScope[], name = scopes.join(".")): Promise<Endpoint & { readonly token: string }> {
   const made = await ask(it.socket, "POST", "/api/v1/api-keys", { body: { name, scopes } });
   assert.equal(made.status, 200, made.text);
   return { url: it.api.addresses.http, token: made.json.token };
@@ -43,12 +43,12 @@ const changes: Readonly<Record<"read" | "people" | "jobs" | "money", readonly Ro
 
 test("every route knows its scopes: a resource opens just its own changes, a role what its people may do", async () => {
   await using it = await furnished();
-  const doors = new Map<KeyScope, readonly Door[]>();
+  const doors = new Map<KeyScope, readonly Endpoint[]>();
   for (const scope of keyScopes) {
     const isRole = !Object.hasOwn(changes, scope);
     doors.set(scope, [await keyed(it, [scope]), ...(isRole ? [await browser(it, `a-${scope}`, [scope as "operator"])] : [])]);
   }
-  const isShut = async (door: Door, name: RouteName): Promise<boolean> => {
+  const isShut = async (door: Endpoint, name: RouteName): Promise<boolean> => {
     const [method = "", path = ""] = name.split(" ");
     const options = method === "GET" || method === "DELETE" ? { leave: true } : { body: {} };
     const { status } = await ask(door, method, path.replace(/\{\w+\}/g, "nobody"), options);

@@ -8,7 +8,7 @@ import type { UserId } from "../../../daemon/domain/ids.ts";
 import type { Role, RoleScope, User } from "../../../daemon/domain/user.ts";
 import { fakeBox, type FakeBox } from "../../fakes/api-box.ts";
 
-export type Door =
+export type Endpoint =
   | { readonly socketPath: string }
   | { readonly url: string; readonly token?: string; readonly headers?: Record<string, string> };
 
@@ -21,7 +21,7 @@ export interface ApiAnswer {
 }
 
 export function ask(
-  door: Door,
+  door: Endpoint,
   method: string,
   path: string,
   options: {
@@ -69,8 +69,8 @@ export interface ServedBox extends AsyncDisposable {
   readonly box: FakeBox;
   readonly data: string;
   readonly api: Api;
-  readonly socket: Door;
-  readonly web: Door;
+  readonly socket: Endpoint;
+  readonly web: Endpoint;
   readonly token: string;
 }
 
@@ -95,7 +95,7 @@ export async function furnished(): Promise<ServedBox> {
 const password = "a long enough secret";
 
 /** A browser in which this person has signed in, as its own page would use it. The person is made where there is none. */
-export async function browser({ box, api }: ServedBox, login: string, roles: readonly Role[] = [], scope?: RoleScope): Promise<Door> {
+export async function browser({ box, api }: ServedBox, login: string, roles: readonly Role[] = [], scope?: RoleScope): Promise<Endpoint> {
   const by = { kind: "operator", name: "test" } as const;
   let user = box.deps.accounting.ask({ name: "user-by-login", login });
   user ??= box.world.must({ name: "add-user", by, user: `u-${login}` as UserId, login, displayName: login, limited: true }) as User;
@@ -106,7 +106,7 @@ export async function browser({ box, api }: ServedBox, login: string, roles: rea
 }
 
 /** A screen bound to the terminal. */
-export async function screenOf({ api, web }: ServedBox, terminal: string): Promise<Door> {
+export async function screenOf({ api, web }: ServedBox, terminal: string): Promise<Endpoint> {
   const { json } = await ask(web, "POST", `/api/v1/terminals/${terminal}/screens`, { body: {} });
   const heard = await ask({ url: api.addresses.http }, "POST", "/api/v1/kiosk", { body: { token: json.token } });
   return { url: api.addresses.http, headers: { cookie: cookieOf(heard), "quoin-csrf": "kiosk" } };

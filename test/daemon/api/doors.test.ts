@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { request } from "node:http";
 import { test } from "node:test";
 import { contract } from "../../../daemon/api/contract/index.ts";
-import { ask, browser, type Door, furnished, screenOf, served } from "./asking.ts";
+import { ask, browser, type Endpoint, furnished, screenOf, served } from "./asking.ts";
 
 /**
  * Route → who may: a = anonymous, p = a person who signed in, m = an administrator who signed in, k = a screen bound to a terminal,
@@ -419,7 +419,7 @@ test("every route answers exactly those the matrix names", async () => {
   const profile = "add/{queue}/{token}/quoin.mobileconfig";
   const pages = ["", "healthz", "readyz", "metrics", "api/openapi.json", ...trust, profile].map((path) => `GET /${path}`);
   assert.deepEqual([...Object.keys(contract), ...pages].sort(), Object.keys(matrix).sort(), "the matrix lists every route and no other");
-  const doors: Record<string, () => Promise<Door>> = {
+  const doors: Record<string, () => Promise<Endpoint>> = {
     a: async () => ({ url: it.api.addresses.http }),
     p: () => browser(it, "amelie"),
     m: () => browser(it, "bernard", ["administrator"]),
@@ -435,7 +435,7 @@ test("every route answers exactly those the matrix names", async () => {
   };
   // A reading that an allowed request began ends by itself.
   const proposed = (): number => it.box.proposals.filter(({ name }) => name !== "end-run").length;
-  const opened = new Map<string, Door>();
+  const opened = new Map<string, Endpoint>();
   for (const [route, allowed] of Object.entries(matrix)) {
     const [method = "", path = ""] = route.split(" ");
     for (const [role, open] of Object.entries(doors)) {

@@ -11,7 +11,7 @@ test("somebody who was removed has a statement, their data and an erasure by the
   const { world, deps } = it.box;
   const by = { kind: "operator", name: "test" } as const;
   const user = deps.accounting.ask({ name: "user-by-login", login: "ann" })?.id as UserId;
-  const { balance = 0 } = deps.accounting.ask({ name: "purse", user }) ?? {};
+  const { balance = 0 } = deps.accounting.ask({ name: "user-credit", user }) ?? {};
   world.must({ name: "adjust", by, id: "in" as CommandId, user, amount: money(500), reason: "cash" });
   world.must({ name: "adjust", by, id: "out" as CommandId, user, amount: money(-500 - balance), reason: "paid out" });
   world.must({ name: "close-user", by, user, jobs: [], reason: "left" });

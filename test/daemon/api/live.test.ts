@@ -5,18 +5,18 @@ import { connect } from "node:net";
 import { type TestContext, test } from "node:test";
 import { WebSocket } from "ws";
 import type { UserId } from "../../../daemon/domain/ids.ts";
-import { ask, browser, type Door, furnished, type ServedBox } from "./asking.ts";
+import { ask, browser, type Endpoint, furnished, type ServedBox } from "./asking.ts";
 
-type Web = Exclude<Door, { socketPath: string }>;
+type Web = Exclude<Endpoint, { socketPath: string }>;
 
-interface Listening {
+interface LiveClient {
   readonly socket: WebSocket;
   /** Revisions told so far. */
   readonly told: number[];
   next(): Promise<number>;
 }
 
-async function listen(t: TestContext, door: Door, headers: Record<string, string> = {}): Promise<Listening> {
+async function listen(t: TestContext, door: Endpoint, headers: Record<string, string> = {}): Promise<LiveClient> {
   const { url, headers: own } = door as Web;
   const socket = new WebSocket(`${url.replace("http", "ws")}/api/v1/live`, { headers: { ...own, ...headers } });
   t.after(() => socket.terminate());

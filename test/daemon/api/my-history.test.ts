@@ -3,11 +3,11 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { UserId } from "../../../daemon/domain/ids.ts";
 import type { User } from "../../../daemon/domain/user.ts";
-import { ask, browser, type Door, furnished, type ServedBox } from "./asking.ts";
+import { ask, browser, type Endpoint, furnished, type ServedBox } from "./asking.ts";
 
 const annOf = ({ box }: ServedBox): UserId => (box.deps.accounting.ask({ name: "user-by-login", login: "ann" }) as User).id;
 
-async function print(it: ServedBox, door: Door, title: string): Promise<void> {
+async function print(it: ServedBox, door: Endpoint, title: string): Promise<void> {
   const job = it.box.hold(title, annOf(it));
   const printed = await ask(door, "POST", `/api/v1/me/jobs/${job.id}/release`, {
     body: { printer: "hall", shown: 1000 },

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { UserId } from "../../../daemon/domain/ids.ts";
 import type { User } from "../../../daemon/domain/user.ts";
-import { ask, browser, cookieOf, type Door, furnished, screenOf, type ServedBox } from "./asking.ts";
+import { ask, browser, cookieOf, type Endpoint, furnished, screenOf, type ServedBox } from "./asking.ts";
 
 const userOf = ({ box }: ServedBox, login: string): UserId => (box.deps.accounting.ask({ name: "user-by-login", login }) as User).id;
 
@@ -64,11 +64,11 @@ test("a password set by the desk signs its owner out everywhere", async () => {
 
 test("without the page's own word nothing is changed: another site has the cookie at most", async () => {
   await using it = await furnished();
-  const door = (await browser(it, "ann")) as Exclude<Door, { socketPath: string }>;
+  const door = (await browser(it, "ann")) as Exclude<Endpoint, { socketPath: string }>;
   const job = it.box.hold("Essay", userOf(it, "ann"));
   for (const csrf of [undefined, "", "0".repeat(64)]) {
     const { "quoin-csrf": _, ...headers } = door.headers ?? {};
-    const other: Door = { url: it.api.addresses.http, headers: { ...headers, ...(csrf === undefined ? {} : { "quoin-csrf": csrf }) } };
+    const other: Endpoint = { url: it.api.addresses.http, headers: { ...headers, ...(csrf === undefined ? {} : { "quoin-csrf": csrf }) } };
     const heard = await ask(other, "DELETE", `/api/v1/me/jobs/${job.id}`);
     assert.deepEqual([heard.status, heard.json.code], [403, "stale-page"]);
     assert.equal((await ask(other, "GET", "/api/v1/me")).status, 200, "reading changes nothing");

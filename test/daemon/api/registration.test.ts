@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { mailSettings } from "../../fakes/mail-settings.ts";
 import { startSmtpServer } from "../../fakes/smtp-server.ts";
-import { ask, type Door, served, type ServedBox } from "./asking.ts";
+import { ask, type Endpoint, served, type ServedBox } from "./asking.ts";
 
-const opened = (it: ServedBox, port: number, domains: string[] = []): Door => {
+const opened = (it: ServedBox, port: number, domains: string[] = []): Endpoint => {
   it.box.config.mail = mailSettings(port);
   it.box.config.registration = { open: true, domains, group: "visitor" };
   return { url: it.api.addresses.http };

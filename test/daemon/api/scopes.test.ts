@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { UserId } from "../../../daemon/domain/ids.ts";
 import { byBox, facts, jobOf } from "../state/school.ts";
-import { type ApiAnswer, ask, browser, type Door, furnished, type ServedBox } from "./asking.ts";
+import { type ApiAnswer, ask, browser, type Endpoint, furnished, type ServedBox } from "./asking.ts";
 
 const by = { kind: "operator", name: "test" } as const;
 
@@ -35,7 +35,7 @@ async function cities(): Promise<ServedBox> {
 
 const logins = ({ json }: ApiAnswer): string[] => json.users.map(({ login }: { login: string }) => login);
 
-async function seesLyonOnly(door: Door): Promise<void> {
+async function seesLyonOnly(door: Endpoint): Promise<void> {
   assert.deepEqual(logins(await ask(door, "GET", "/api/v1/users")), ["lea"]);
   assert.deepEqual(logins(await ask(door, "GET", "/api/v1/users?search=tom")), []);
   assert.equal((await ask(door, "GET", "/api/v1/users/lea")).json.login, "lea");
@@ -113,7 +113,7 @@ test("a delegation opens another's documents in the portal until it ends", async
 
 test("a technician sees the report about printers and no report about people, a department's head the other way round", async () => {
   await using it = await furnished();
-  const seen = async (door: Door): Promise<readonly number[]> =>
+  const seen = async (door: Endpoint): Promise<readonly number[]> =>
     Promise.all(
       ["operations", "alerts", "operations/file?as=csv", "users"].map(
         async (path) => (await ask(door, "GET", `/api/v1/reports/${path}`)).status,

@@ -7,7 +7,7 @@ import { codeAt, fromBase32, periodAt, toBase32 } from "../../../daemon/people/t
 import { provenMs } from "../../../daemon/people/recent-proofs.ts";
 import { fakeBox } from "../../fakes/api-box.ts";
 import { ManualClock } from "../../fakes/clock.ts";
-import { ask, browser, type ApiAnswer, type Door, served, type ServedBox } from "./asking.ts";
+import { ask, browser, type ApiAnswer, type Endpoint, served, type ServedBox } from "./asking.ts";
 
 const password = "a long enough secret";
 const signIn = ({ api }: ServedBox, code?: string): Promise<ApiAnswer> =>
@@ -18,7 +18,7 @@ const signIn = ({ api }: ServedBox, code?: string): Promise<ApiAnswer> =>
 /** Code of the app, some periods from now. */
 const codeIn = (secret: string, periods = 0): string => codeAt(fromBase32(secret) ?? new Uint8Array(), periodAt(Date.now()) + periods);
 
-async function switchedOn(door: Door): Promise<{ readonly secret: string; readonly recovery: readonly string[] }> {
+async function switchedOn(door: Endpoint): Promise<{ readonly secret: string; readonly recovery: readonly string[] }> {
   const drawn = await ask(door, "POST", "/api/v1/me/second-factor", { body: {} });
   const { secret, address } = drawn.json;
   assert.equal(address, `otpauth://totp/corridor%3Aann?secret=${secret}&issuer=corridor`);
@@ -88,7 +88,7 @@ test("a large amount at a page left open asks again who is there; a program is n
   await using it = await served(undefined, fakeBox(clock));
   const door = await browser(it, "ann", ["administrator"]);
   let acts = 0;
-  const pay = (amount: number, from: Door = door): Promise<ApiAnswer> =>
+  const pay = (amount: number, from: Endpoint = door): Promise<ApiAnswer> =>
     ask(from, "POST", "/api/v1/users/ann/top-ups", {
       body: { amount, reason: "cash" },
       headers: { "idempotency-key": `payment-${acts++}` },

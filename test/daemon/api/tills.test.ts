@@ -16,10 +16,10 @@ import { ManualClock } from "../../fakes/clock.ts";
 import { mailSettings } from "../../fakes/mail-settings.ts";
 import { startSmtpServer } from "../../fakes/smtp-server.ts";
 import { quoinHere } from "../cli/quoin.ts";
-import { ask, type ApiAnswer, browser, type Door, furnished, served } from "./asking.ts";
+import { ask, type ApiAnswer, browser, type Endpoint, furnished, served } from "./asking.ts";
 
 let key = 0;
-const post = (door: Door, path: string, body: object): Promise<ApiAnswer> =>
+const post = (door: Endpoint, path: string, body: object): Promise<ApiAnswer> =>
   ask(door, "POST", `/api/v1/${path}`, { body, headers: { "idempotency-key": `till-test-${++key}` } });
 
 test("a cashier finds people by card and name, takes money, hands out receipts, undoes one and counts", async () => {

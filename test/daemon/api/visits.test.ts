@@ -9,11 +9,11 @@ import { closeEnded } from "../../../daemon/people/closing.ts";
 import { createSignIn } from "../../../daemon/people/sign-in.ts";
 import { fakeBox } from "../../fakes/api-box.ts";
 import { ManualClock } from "../../fakes/clock.ts";
-import { ask, cookieOf, type Door, furnished, type ServedBox, served } from "./asking.ts";
+import { ask, cookieOf, type Endpoint, furnished, type ServedBox, served } from "./asking.ts";
 
 const minute = 60_000;
 
-async function visitAt({ api }: ServedBox): Promise<Door> {
+async function visitAt({ api }: ServedBox): Promise<Endpoint> {
   const url = api.addresses.http;
   const begun = await ask({ url }, "POST", "/api/v1/visits", { body: {} });
   assert.equal(begun.status, 200, begun.text);

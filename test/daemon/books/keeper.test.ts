@@ -54,7 +54,7 @@ function agree(place: BooksFixture, rows: number): void {
   assert.equal(place.books.statement(userAccount(ann), { limit: 100_000 }).length, rows);
   assert.equal(
     place.books.balances().find(({ account }) => account === userAccount(ann))?.balance ?? 0,
-    place.accounting.ask({ name: "purse", user: ann })?.balance,
+    place.accounting.ask({ name: "user-credit", user: ann })?.balance,
   );
 }
 

@@ -7,12 +7,12 @@ import type { UserId } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import type { Savings } from "../../../daemon/domain/saving.ts";
 import { BooksFile } from "../../../daemon/books/books.ts";
-import { endedJobs, type EndedJobsAsked } from "../../../daemon/books/queries.ts";
+import { endedJobs, type EndedJobsQuery } from "../../../daemon/books/queries.ts";
 import { report } from "../../../daemon/books/reports.ts";
 import { csvOf } from "../../../daemon/reports/csv.ts";
 import { reports } from "../../../daemon/reports/definitions.ts";
 import { reportFile } from "../../../daemon/reports/files.ts";
-import { type JobReportName, noSums, type ReportAsked } from "../../../daemon/domain/report.ts";
+import { type JobReportName, noSums, type SumsQuery } from "../../../daemon/domain/report.ts";
 import { tableOf } from "../../../daemon/reports/table.ts";
 import { xlsxOf } from "../../../daemon/reports/xlsx.ts";
 
@@ -98,7 +98,7 @@ test("narrowed to people and departments, a report holds what either printed, an
     { department: "Maths", mono: 4 },
     { mono: 8 },
   );
-  const pagesOf = (whose: Pick<ReportAsked, "users" | "departments">) =>
+  const pagesOf = (whose: Pick<SumsQuery, "users" | "departments">) =>
     report(books, { by: "department", from: 0, to: 100, ...whose }).lines.map(({ key, mono }) => [key, mono]);
   assert.deepEqual(pagesOf({ users: [], departments: ["Maths"] }), [["Maths", 5]]);
   assert.deepEqual(pagesOf({ users: ["u2" as UserId], departments: ["Maths"] }), [
@@ -171,7 +171,7 @@ test("behind each figure are its jobs: of a department, of none, of a group, and
     { mono: 1, saved: { "not-released": saved } },
     { mono: 9, known: false },
   );
-  const numbers = (asked: Partial<EndedJobsAsked>): number[] => endedJobs(books, { ...asked, limit: 9 }).jobs.map(({ number }) => number);
+  const numbers = (asked: Partial<EndedJobsQuery>): number[] => endedJobs(books, { ...asked, limit: 9 }).jobs.map(({ number }) => number);
   assert.deepEqual(numbers({ facts: { department: "Physics" } }), [2, 1]);
   assert.deepEqual(numbers({ facts: { department: "Physics", group: "staff" } }), [1]);
   assert.deepEqual([numbers({ facts: { department: "" } }), numbers({ facts: { group: "" } })], [[3], [3, 2]]);

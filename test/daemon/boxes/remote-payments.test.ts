@@ -66,7 +66,7 @@ test("an observer has no secrets: a voter begins the payment and credits what th
   const { query = "", headers, body = "" } = stripe.event(payment);
   const notification = { query, body, signature: headers["stripe-signature"] ?? "" };
   assert.equal(await observer.receive(contract, notification), "heard", "kept while no voter is near");
-  const balance = (): number => accounting.ask({ name: "purse", user: amelie })?.balance ?? 0;
+  const balance = (): number => accounting.ask({ name: "user-credit", user: amelie })?.balance ?? 0;
   assert.equal(balance(), 0);
   isLinked = true;
   await until("the voter to credit what the observer kept", async () => {

@@ -115,7 +115,7 @@ class Corner {
   }
 
   creditOf(user: UserId): number {
-    return this.box.deps.accounting.ask({ name: "purse", user })?.spendable ?? 0;
+    return this.box.deps.accounting.ask({ name: "user-credit", user })?.spendable ?? 0;
   }
 
   users(): readonly User[] {

@@ -71,7 +71,7 @@ class Hall {
   }
 
   get credit(): number {
-    return this.box.deps.accounting.ask({ name: "purse", user })?.spendable ?? 0;
+    return this.box.deps.accounting.ask({ name: "user-credit", user })?.spendable ?? 0;
   }
 
   /** The card is held to the reader while the box asks. */

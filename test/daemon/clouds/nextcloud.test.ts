@@ -9,7 +9,7 @@ import { mostFiles } from "../../../daemon/clouds/nextcloud.ts";
 import { Guard } from "../../../daemon/printing/printers/drivers/guard.ts";
 import { type Nextcloud, startNextcloud } from "../../fakes/nextcloud.ts";
 import { needs } from "../../setup/tools.ts";
-import { ask, browser, type Door, furnished, type ServedBox } from "../api/asking.ts";
+import { ask, browser, type Endpoint, furnished, type ServedBox } from "../api/asking.ts";
 
 const skip = needs("apache2");
 const at = "/api/v1/me/clouds/nextcloud";
@@ -20,7 +20,7 @@ function withCloud({ box }: ServedBox, address: string, guard = new Guard()): vo
 }
 
 /** Lets the box read Amélie's files, as she does it with her browser. */
-async function permit(person: Door, cloud: Nextcloud): Promise<void> {
+async function permit(person: Endpoint, cloud: Nextcloud): Promise<void> {
   const { json: begun } = await ask(person, "POST", `${at}/sign-in`, { body: {} });
   const asks = () => ask(person, "POST", `${at}/permission`, { body: { ticket: begun.ticket } });
   assert.deepEqual((await asks()).json, { given: false });

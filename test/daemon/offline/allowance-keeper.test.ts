@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { money } from "../../../daemon/domain/money.ts";
-import { amelie, Cluster, operator, OfflineBox, purse } from "./place.ts";
+import { amelie, Cluster, operator, OfflineBox, creditAccount } from "./place.ts";
 
 const well = (cluster: Cluster): void => assert.deepEqual(cluster.breaches(), []);
 const grants = (cluster: Cluster): number => cluster.heard.filter(({ command }) => command.name === "grant-allowance").length;
@@ -85,7 +85,7 @@ test("a box that is cut off gives nothing back, and nothing is spent twice", asy
   const released = south.release("j1");
   await south.until(() => true, 1_000);
   await south.until(() => true, 1_500);
-  assert.deepEqual(await released, { refused: "account-limit-reached", with: { missing: 1_500, account: purse } });
+  assert.deepEqual(await released, { refused: "account-limit-reached", with: { missing: 1_500, account: creditAccount } });
   await north.settle(await north.reserve("j0"), 20);
   await north.heal();
   assert.deepEqual([cluster.account.balance, north.allowance?.recalled], [0, undefined]);
@@ -100,7 +100,7 @@ test("recalled while it prints, a box gives back what is left when the print is 
   await place.cut();
   const reserved = await place.reserve("j1");
   await place.heal();
-  await cluster.must({ name: "recall-allowance", by: operator, box: place.box, account: purse });
+  await cluster.must({ name: "recall-allowance", by: operator, box: place.box, account: creditAccount });
   await place.until(() => true);
   assert.equal(cluster.free, 0);
   await place.settle(reserved, 5);

@@ -16,7 +16,7 @@ import { ManualClock } from "../../fakes/clock.ts";
 import { type DurableKeys, emptyKeys, projectionOf, SimStore } from "../../sim/store.ts";
 import { amelie, hall, operator, pages } from "../state/school.ts";
 
-export const purse = userAccount(amelie);
+export const creditAccount = userAccount(amelie);
 
 export class Cluster {
   durable: DurableKeys = emptyKeys();
@@ -76,7 +76,7 @@ export class Cluster {
   }
 
   get account(): Account {
-    return JSON.parse(this.durable.keys.get(keys.account(purse))?.value as string) as Account;
+    return JSON.parse(this.durable.keys.get(keys.account(creditAccount))?.value as string) as Account;
   }
 
   get free(): number {

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import type { CommandId } from "../../../daemon/domain/ids.ts";
 import { isMoneyRow } from "../../../daemon/domain/ledger.ts";
 import { money } from "../../../daemon/domain/money.ts";
-import { amelie, Cluster, operator, OfflineBox, purse } from "./place.ts";
+import { amelie, Cluster, operator, OfflineBox, creditAccount } from "./place.ts";
 
 const well = (cluster: Cluster): void => assert.deepEqual(cluster.breaches(), []);
 
@@ -112,7 +112,7 @@ test("linked, what is set aside for this very box is given back first where noth
   await place.stands();
   assert.equal(cluster.free, 0);
   const reserved = await place.reserve("j1");
-  assert.deepEqual(reserved.holds, [{ account: purse, amount: 6_000 }]);
+  assert.deepEqual(reserved.holds, [{ account: creditAccount, amount: 6_000 }]);
   await place.settle(reserved, 12);
   assert.deepEqual([cluster.account.balance, cluster.free], [4_000, 4_000]);
   well(cluster);

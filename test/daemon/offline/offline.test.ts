@@ -6,7 +6,7 @@ import { money } from "../../../daemon/domain/money.ts";
 import { isFault } from "../../../daemon/runtime/faults.ts";
 import { keys } from "../../../daemon/state/keys.ts";
 import { facts, jobOf } from "../state/school.ts";
-import { amelie, asAmelie, Cluster, operator, OfflineBox, purse } from "./place.ts";
+import { amelie, asAmelie, Cluster, operator, OfflineBox, creditAccount } from "./place.ts";
 
 const well = (cluster: Cluster): void => assert.deepEqual(cluster.breaches(), []);
 
@@ -31,7 +31,10 @@ test("cut off, what was set aside is what can be spent; after the heal it is boo
   const first = await place.reserve("j1");
   assert.equal(place.offline.status.works, "allowed");
   assert.deepEqual([place.spendable, place.job("j1")?.state], [4_000, "processing"]);
-  assert.deepEqual(await place.release("j2"), { refused: "account-limit-reached", with: { missing: 2_000, account: purse, here: 4_000 } });
+  assert.deepEqual(await place.release("j2"), {
+    refused: "account-limit-reached",
+    with: { missing: 2_000, account: creditAccount, here: 4_000 },
+  });
   await place.settle(first, 5);
   assert.deepEqual([place.spendable, place.seen.balance, place.job("j1")], [7_500, 47_500, undefined]);
   await place.settle(await place.reserve("j2"), 12);
@@ -101,7 +104,10 @@ test("what is paid in at a box that is cut off is spent there at once", async (t
   const place = await OfflineBox.open(t, cluster);
   await place.accept("j1", 12);
   await place.cut();
-  assert.deepEqual(await place.release("j1"), { refused: "account-limit-reached", with: { missing: 6_000, account: purse, here: 0 } });
+  assert.deepEqual(await place.release("j1"), {
+    refused: "account-limit-reached",
+    with: { missing: 6_000, account: creditAccount, here: 0 },
+  });
   await place.pay("c-1", 10_000);
   assert.equal(place.spendable, 10_000);
   await place.settle(await place.reserve("j1"), 12);

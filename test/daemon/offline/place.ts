@@ -17,11 +17,11 @@ import type { Command, CommandName, Outcome, SettlementAnswer } from "../../../d
 import { decideOnKeys } from "../../../daemon/state/decide/on-keys.ts";
 import { keys } from "../../../daemon/state/keys.ts";
 import { amelie, asAmelie, facts, hall, jobOf, operator, printed } from "../state/school.ts";
-import { type Cluster, purse, TestCopy } from "./cluster.ts";
+import { type Cluster, creditAccount, TestCopy } from "./cluster.ts";
 import { newDirectory, silent } from "./journals.ts";
 
 export { amelie, asAmelie, operator } from "../state/school.ts";
-export { Cluster, purse } from "./cluster.ts";
+export { Cluster, creditAccount } from "./cluster.ts";
 
 /** up; cut: nothing leaves; mute: done, without an answer; lost: neither done nor answered; deaf: done, and never answered. */
 type Link = "up" | "cut" | "mute" | "lost" | "deaf";
@@ -164,7 +164,7 @@ export class OfflineBox {
 
   /** Account as users at this box see it. */
   get seen(): Account {
-    return JSON.parse(this.offline.replica.get(keys.account(purse))?.value as string) as Account;
+    return JSON.parse(this.offline.replica.get(keys.account(creditAccount))?.value as string) as Account;
   }
 
   get spendable(): number {
@@ -177,7 +177,7 @@ export class OfflineBox {
   }
 
   get allowance(): Allowance | undefined {
-    const found = this.cluster.durable.keys.get(keys.allowance(this.box, purse));
+    const found = this.cluster.durable.keys.get(keys.allowance(this.box, creditAccount));
     return found && (JSON.parse(found.value) as Allowance);
   }
 

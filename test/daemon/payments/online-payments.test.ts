@@ -59,7 +59,7 @@ async function stage(
   const boxes = [open("box-1"), open("box-2")] as const;
   return {
     ...{ box, boxes },
-    balance: () => accounting.ask({ name: "purse", user: amelie })?.balance ?? 0,
+    balance: () => accounting.ask({ name: "user-credit", user: amelie })?.balance ?? 0,
     begin: async (cents) => {
       const start = {
         user: amelie,

@@ -53,32 +53,32 @@ async function school(t: TestContext, options: PjlPrinterOptions) {
     assert.ok(!isRefusal(running));
     return running;
   };
-  return { printer, handles, release, purse: () => deps.accounting.ask({ name: "purse", user: ann }) };
+  return { printer, handles, release, userCredit: () => deps.accounting.ask({ name: "user-credit", user: ann }) };
 }
 
 test("a letter is charged by the pages the printer told of", async (t) => {
-  const { printer, handles, release, purse } = await school(t, {});
+  const { printer, handles, release, userCredit } = await school(t, {});
   const running = await release();
   await running.done;
-  assert.deepEqual([printer.paper.length, purse()?.balance, purse()?.reserved], [2, 49_000, 0]);
+  assert.deepEqual([printer.paper.length, userCredit()?.balance, userCredit()?.reserved], [2, 49_000, 0]);
   assert.equal(handles.get(running.job.id), "counter:1000");
 });
 
 test("a jam whose owner has left: the one page that came out is charged, the rest is not", async (t) => {
-  const { printer, release, purse } = await school(t, {});
+  const { printer, release, userCredit } = await school(t, {});
   printer.jam(1);
   const running = await release();
   const reasons = new Promise((resolve) => running.follow((now) => now.state === "stopped" && resolve(now.reasons)));
   assert.deepEqual(await reasons, ["media-jam"]);
   running.leave();
   await running.done;
-  assert.deepEqual([printer.paper.length, purse()?.balance, purse()?.reserved], [1, 49_500, 0]);
+  assert.deepEqual([printer.paper.length, userCredit()?.balance, userCredit()?.reserved], [1, 49_500, 0]);
 });
 
 test("at a printer that never says a word the price announced is charged", async (t) => {
-  const { printer, release, purse } = await school(t, { mute: true });
+  const { printer, release, userCredit } = await school(t, { mute: true });
   const running = await release();
   const settled = await running.done;
-  assert.deepEqual([printer.paper.length, purse()?.balance], [2, 49_000]);
+  assert.deepEqual([printer.paper.length, userCredit()?.balance], [2, 49_000]);
   assert.equal(settled.verified, false);
 });

@@ -57,7 +57,7 @@ test("asked twice at once and again after the end and after a restart, a release
   assert.deepEqual(await started().releaseOnce(request), one);
   assert.deepEqual(await releases.releaseOnce({ ...request, shown: money(1) }), { refused: "command-conflict" });
   assert.equal(delivered, 1);
-  assert.equal(accounting.ask({ name: "purse", user: ann })?.balance, 49_000);
+  assert.equal(accounting.ask({ name: "user-credit", user: ann })?.balance, 49_000);
 });
 
 test("a reservation that a process before this one made is left to recovery, not started again", async () => {
@@ -122,7 +122,7 @@ test("a release asked for while the attempt before clears up waits for that, is 
   print();
   await releases.idle();
   assert.deepEqual(log, ["attempt 1", "cleared", "attempt 2"]);
-  assert.equal(accounting.ask({ name: "purse", user: ann })?.balance, 49_000);
+  assert.equal(accounting.ask({ name: "user-credit", user: ann })?.balance, 49_000);
 });
 
 test("an attempt that ends while the next is being reserved keeps the printer's turn until it has cleared up", async () => {
@@ -154,7 +154,7 @@ test("an attempt that ends while the next is being reserved keeps the printer's 
   print();
   await releases.idle();
   assert.deepEqual(log, ["attempt 1", "cleared", "attempt 2"]);
-  assert.equal(accounting.ask({ name: "purse", user: ann })?.balance, 49_000);
+  assert.equal(accounting.ask({ name: "user-credit", user: ann })?.balance, 49_000);
 });
 
 test("what the attempt before found its document to be is known before money is set aside again", async () => {
@@ -216,7 +216,7 @@ test("a key of which nothing came is refused while the job lives: its client wou
   const last = started(async () => printed);
   assert.ok(!isRefusal(await last.releaseOnce({ ...request, id: "http.cli.desk-3-0014" as CommandId })));
   await last.idle();
-  assert.equal(accounting.ask({ name: "purse", user: ann })?.balance, 49_000);
+  assert.equal(accounting.ask({ name: "user-credit", user: ann })?.balance, 49_000);
 });
 
 test("whoever asks while somebody else is just being refused is answered for themselves; of two who may print, one does", async () => {

@@ -130,7 +130,7 @@ test("after a restore, whoever was erased since the backup is erased again, with
   const parts = { data: place.data, box: "box", accounting: place.accounting, log };
   await repeatErasures(parts);
   const gone = place.accounting.ask({ name: "user", id: zoe });
-  assert.deepEqual([gone?.name, gone?.login, place.accounting.ask({ name: "purse", user: zoe })?.balance], ["", "", 0]);
+  assert.deepEqual([gone?.name, gone?.login, place.accounting.ask({ name: "user-credit", user: zoe })?.balance], ["", "", 0]);
   const { revision } = place.accounting;
   await repeatErasures(parts);
   assert.equal(place.accounting.revision, revision, "once");

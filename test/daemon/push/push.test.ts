@@ -44,7 +44,7 @@ test("a box sends to the push services of browsers alone", () => {
     assert.equal(isPushService(other), false, other);
 });
 
-interface Received {
+interface PushRequest {
   readonly path: string;
   readonly headers: IncomingHttpHeaders;
   readonly body: Buffer;
@@ -52,7 +52,7 @@ interface Received {
 
 /** Push service of its own: keeps what comes, and says that one browser is gone. */
 async function pushService(t: TestContext) {
-  const received: Received[] = [];
+  const received: PushRequest[] = [];
   const server = createServer((request, response) => {
     const chunks: Buffer[] = [];
     request.on("data", (chunk: Buffer) => chunks.push(chunk));

@@ -6,7 +6,7 @@ import { reportFile, reportStream } from "../../../daemon/reports/files.ts";
 import { reportTexts } from "../../../daemon/reports/mail.ts";
 import { reports } from "../../../daemon/reports/definitions.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
-import { noSums, type ReportAsked, type ReportLine, type ReportResult } from "../../../daemon/domain/report.ts";
+import { noSums, type SumsQuery, type ReportLine, type ReportResult } from "../../../daemon/domain/report.ts";
 import { tableOf } from "../../../daemon/reports/table.ts";
 import { buffer } from "node:stream/consumers";
 import { ask, served } from "../api/asking.ts";
@@ -50,7 +50,7 @@ test("an empty month is a table with a total of nothing, in each format", async 
 test("a PDF that nobody could read is refused with what to take instead, and a long file is made while its reader goes on", async () => {
   await using it = await served();
   const sorted = lines.toReversed();
-  const report = async ({ most = count, skip = 0 }: ReportAsked): Promise<ReportResult> => {
+  const report = async ({ most = count, skip = 0 }: SumsQuery): Promise<ReportResult> => {
     const n = Math.max(0, count - skip - most);
     const others = n > 0 ? { others: { n, sums: noSums } } : {};
     return { lines: sorted.slice(skip, skip + most), ...others, total: { ...noSums, mono: sum }, unknown: noSums, upTo: 1 };

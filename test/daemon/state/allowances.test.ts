@@ -15,14 +15,15 @@ import { amelie, asAmelie, byBox, facts, hall, jobOf, operator, school } from ".
 import type { World } from "./world.ts";
 
 const away = "box-2" as BoxId;
-const purse = userAccount(amelie);
-const account = (world: World): Account => world.get(keys.account(purse)) as Account;
-const allowance = (world: World, box = away): Allowance | undefined => world.get(keys.allowance(box, purse)) as Allowance | undefined;
+const creditAccount = userAccount(amelie);
+const account = (world: World): Account => world.get(keys.account(creditAccount)) as Account;
+const allowance = (world: World, box = away): Allowance | undefined =>
+  world.get(keys.allowance(box, creditAccount)) as Allowance | undefined;
 
 function grant(world: World, wanted = 0, box = away): number {
   world.from = box;
   try {
-    return world.must({ name: "grant-allowance", by: byBox, box, account: purse, wanted: money(wanted) }).granted;
+    return world.must({ name: "grant-allowance", by: byBox, box, account: creditAccount, wanted: money(wanted) }).granted;
   } finally {
     world.from = "box-1" as BoxId;
   }
@@ -63,7 +64,7 @@ test("a grant never exceeds what is free, and a quarter counts what is there alr
 });
 
 test("no box asks for another", () => {
-  const answer = town().propose({ name: "grant-allowance", by: byBox, box: away, account: purse, wanted: money(0) });
+  const answer = town().propose({ name: "grant-allowance", by: byBox, box: away, account: creditAccount, wanted: money(0) });
   assert.deepEqual(answer, { refused: "account-authorization-failed" });
 });
 
@@ -72,7 +73,7 @@ test("what is set aside is spent nowhere else, and a correction leaves it", () =
   grant(world);
   world.must({ name: "accept-job", by: byBox, job: jobOf("j1", facts(3)) });
   const answer = world.propose({ name: "reserve", by: asAmelie, job: "j1" as JobId, printer: hall, settler: "box-1" as BoxId });
-  assert.deepEqual(answer, { refused: "account-limit-reached", with: { missing: 1_500, account: purse } });
+  assert.deepEqual(answer, { refused: "account-limit-reached", with: { missing: 1_500, account: creditAccount } });
   const less = world.propose({ name: "adjust", by: operator, id: "c-9" as never, user: amelie, amount: money(-1), reason: "r" });
   assert.equal("refused" in less && less.refused, "account-limit-reached");
 });
@@ -80,7 +81,7 @@ test("what is set aside is spent nowhere else, and a correction leaves it", () =
 test("recalled, a box is given no more until it gave back", () => {
   const world = town(10_000);
   grant(world);
-  world.must({ name: "recall-allowance", by: byBox, box: away, account: purse });
+  world.must({ name: "recall-allowance", by: byBox, box: away, account: creditAccount });
   assert.equal(allowance(world)?.recalled, true);
   assert.equal(grant(world), 0);
   const chain = new Chain(world, away);
@@ -98,7 +99,7 @@ test("recalled while it prints, a box gives back what was not spent, and its ans
   world.must({ name: "accept-job", by: byBox, job: { ...jobOf("j1", facts(20)), spoolBox: away } });
   const reservation = chain.reserve("j1");
   chain.drain();
-  world.must({ name: "recall-allowance", by: byBox, box: away, account: purse });
+  world.must({ name: "recall-allowance", by: byBox, box: away, account: creditAccount });
   chain.settle(reservation);
   chain.drain();
   assert.deepEqual([outstanding(allowance(world) as Allowance), allowance(world)?.recalled], [0, undefined]);
@@ -120,7 +121,7 @@ test("declared dead: what it holds is free, its job waits again, and what it pri
   chain.pay("c-late", 3_000);
   const dead = { name: "declare-dead", by: operator, box: away, epoch: 1, reason: "stolen" } as const;
   world.must({ ...dead, reservations: [online.id], accounts: [] });
-  world.must({ ...dead, reservations: [cut.id], accounts: [purse] });
+  world.must({ ...dead, reservations: [cut.id], accounts: [creditAccount] });
   assert.deepEqual([left(account(world)), account(world).reserved, account(world).allowances], [20_000, 0, 0]);
   assert.deepEqual(world.breaches(), []);
 

@@ -17,16 +17,16 @@ import { amelie, asAmelie, byBox, facts, hall, jobOf, operator, school } from ".
 import type { World } from "./world.ts";
 
 const away = "box-2" as BoxId;
-const purse = userAccount(amelie);
-const account = (world: World): Account => world.get(keys.account(purse)) as Account;
-const allowance = (world: World): Allowance => world.get(keys.allowance(away, purse)) as Allowance;
+const creditAccount = userAccount(amelie);
+const account = (world: World): Account => world.get(keys.account(creditAccount)) as Account;
+const allowance = (world: World): Allowance => world.get(keys.allowance(away, creditAccount)) as Allowance;
 
 /** Five euros at the school, a box that is about to be cut off with `wanted` of them, and a job of three pages there. */
 function leaving(wanted = 10_000): { world: World; chain: Chain } {
   const world = school();
   world.must({ name: "init-box", by: byBox, box: away, boxName: "away", incarnation: "i-1", currency: "EUR" });
   world.from = away;
-  if (wanted > 0) world.must({ name: "grant-allowance", by: byBox, box: away, account: purse, wanted: money(wanted) });
+  if (wanted > 0) world.must({ name: "grant-allowance", by: byBox, box: away, account: creditAccount, wanted: money(wanted) });
   world.must({ name: "accept-job", by: byBox, job: { ...jobOf("j1", facts(3)), spoolBox: away } });
   world.from = "box-1" as BoxId;
   return { world, chain: new Chain(world, away) };
@@ -54,7 +54,7 @@ test("a print of a box that was cut off is charged as it was decided there, out 
 test("a print of somebody who was removed meanwhile goes into suspense", () => {
   const { world, chain } = leaving(0);
   chain.settle(chain.reserve("j1", { allowance: false }));
-  for (const key of [keys.user(amelie), keys.login("local", "amelie"), keys.account(purse), keys.job("j1" as JobId)])
+  for (const key of [keys.user(amelie), keys.login("local", "amelie"), keys.account(creditAccount), keys.job("j1" as JobId)])
     world.records.delete(key);
   assert.deepEqual(chain.drain(), { epoch: 1, drained: 2, head: "box-2-2" });
   assert.deepEqual(
@@ -241,7 +241,7 @@ test("who was unlimited there and no longer is pays what they have; the rest is 
       .at(-1)
       ?.legs.map((leg) => [leg.account, leg.amount]),
     [
-      [purse, -1_000],
+      [creditAccount, -1_000],
       ["suspense", -500],
       ["revenue", 1_500],
     ],
@@ -253,7 +253,7 @@ test("what a policy let somebody overspend is owed, and what they pay in goes th
   const world = school(money(1_000));
   world.must({ name: "accept-job", by: byBox, job: jobOf("j1", facts(3)) });
   const chain = new Chain(world, "box-1" as BoxId);
-  world.must({ name: "grant-allowance", by: byBox, box: chain.box, account: purse, wanted: money(1_500) });
+  world.must({ name: "grant-allowance", by: byBox, box: chain.box, account: creditAccount, wanted: money(1_500) });
   chain.settle(chain.reserve("j1", { owed: money(500) }));
   chain.drain();
   assert.deepEqual([account(world).balance, account(world).owed], [-500, 500]);
@@ -271,8 +271,8 @@ test("what a policy let somebody overspend is owed, and what they pay in goes th
 test("a grant that was lost with a restored store is made good from what is there", () => {
   const { world, chain } = leaving();
   chain.settle(chain.reserve("j1"));
-  world.records.delete(keys.allowance(away, purse));
-  world.records.set(keys.account(purse), { value: { ...account(world), allowances: money(0) }, revision: 1 });
+  world.records.delete(keys.allowance(away, creditAccount));
+  world.records.set(keys.account(creditAccount), { value: { ...account(world), allowances: money(0) }, revision: 1 });
   chain.drain();
   assert.equal(account(world).balance, 48_500);
   assert.equal(allowance(world).spent, 1_500, "the box's counters stand here as they stand there");
@@ -304,7 +304,7 @@ test("a fact of a later version waits, with all behind it, until this one knows 
 
 test("an entry that we cannot book holds up none behind it, and somebody is told", () => {
   const { world, chain } = leaving();
-  chain.write({ kind: "returned", account: purse, amount: 0.5 } as never);
+  chain.write({ kind: "returned", account: creditAccount, amount: 0.5 } as never);
   chain.pay("c-2", 2_000);
   assert.deepEqual(chain.drain(), { epoch: 1, drained: 2, head: "box-2-2" });
   assert.equal(account(world).balance, 52_000);

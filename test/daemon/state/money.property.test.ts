@@ -191,14 +191,14 @@ class Town {
 const pick = <T>(list: readonly T[], which: number): T | undefined => list[which % list.length];
 
 type Act = Exclude<keyof Town, "world" | "people">;
-type Generated<Args extends readonly unknown[]> = { [I in keyof Args]: fc.Arbitrary<Args[I]> };
+type Arbitraries<Args extends readonly unknown[]> = { [I in keyof Args]: fc.Arbitrary<Args[I]> };
 
 interface TownStep {
   readonly act: Act;
   readonly args: readonly unknown[];
 }
 
-const deed = <A extends Act>(act: A, ...args: Generated<Parameters<Town[A]>>): fc.Arbitrary<TownStep> =>
+const deed = <A extends Act>(act: A, ...args: Arbitraries<Parameters<Town[A]>>): fc.Arbitrary<TownStep> =>
   fc.record({ act: fc.constant(act), args: fc.tuple(...(args as fc.Arbitrary<unknown>[])) });
 
 const who = fc.nat(2);

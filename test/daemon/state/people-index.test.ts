@@ -7,7 +7,7 @@ import { userAccount, type UserId } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import { plain, wordsIn } from "../../../daemon/domain/plain.ts";
 import type { User } from "../../../daemon/domain/user.ts";
-import { peopleColumns, PeopleIndex, type PeopleAsked } from "../../../daemon/state/people-index.ts";
+import { peopleColumns, PeopleIndex, type PeopleQuery } from "../../../daemon/state/people-index.ts";
 
 interface SamplePerson {
   readonly n: number;
@@ -47,7 +47,7 @@ const someone = fc.record({
 });
 
 /** All pages, one after the other. */
-function walk(index: PeopleIndex, asked: PeopleAsked): { ids: string[]; totals: Set<number> } {
+function walk(index: PeopleIndex, asked: PeopleQuery): { ids: string[]; totals: Set<number> } {
   const ids: string[] = [];
   const totals = new Set<number>();
   for (let after = asked.after; ; ) {

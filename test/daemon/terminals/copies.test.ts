@@ -19,8 +19,8 @@ function signedIn(documents: number): Life {
   const person = people[card] as (typeof people)[string] & object;
   life.hear({ name: "known", id: life.lastId, person });
   const jobs = Array.from({ length: documents }, (_, i) => job(person.id, i + 1));
-  const purse = { balance: money(1_000), reserved: money(0), spendable: money(1_000), limited: true };
-  life.hear({ name: "listed", id: life.lastId, jobs, purse, asksCopies: true });
+  const userCredit = { balance: money(1_000), reserved: money(0), spendable: money(1_000), limited: true };
+  life.hear({ name: "listed", id: life.lastId, jobs, userCredit, asksCopies: true });
   life.hear({ name: "priced", id: life.lastId, prices: [] });
   return life;
 }

@@ -157,7 +157,7 @@ export class Life {
           jobs: jobsOf(effect.user),
           ...(how % 6 === 1 ? { asksCopies: true } : {}),
           messages: how % 5 === 0 ? [messageOf(effect.user, "info"), messageOf(effect.user, "confirm")] : [],
-          purse: { balance: money(900), reserved: money(0), spendable: money(900), limited: how % 2 === 0 },
+          userCredit: { balance: money(900), reserved: money(0), spendable: money(900), limited: how % 2 === 0 },
         });
       case "price":
         return void this.hear({
@@ -248,7 +248,7 @@ export function visit(
     name: "listed",
     id: life.lastId,
     jobs: [job(person.id, 1), job(person.id, 2)],
-    purse: { balance: money(1_000), reserved: money(0), spendable: money(1_000), limited: true },
+    userCredit: { balance: money(1_000), reserved: money(0), spendable: money(1_000), limited: true },
   });
   const asked = life.asked.at(-1);
   assert.ok(asked?.name === "price");

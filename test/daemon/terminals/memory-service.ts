@@ -190,7 +190,7 @@ export class MemoryService implements TerminalService {
     this.#changed();
   }
 
-  purse(id: UserId): CreditView | undefined {
+  userCredit(id: UserId): CreditView | undefined {
     const account = this.accounts.get(id);
     return account && { balance: account.balance, reserved: account.reserved, spendable: spendable(account), limited: account.limited };
   }

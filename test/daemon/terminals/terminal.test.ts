@@ -151,7 +151,7 @@ test("a person who leaves before the reservation is committed has left all the s
   service.printing[0]?.end(1);
   await soon();
   assert.equal(state(), "idle");
-  assert.equal(service.purse(service.users.keys().next().value ?? assert.fail())?.balance, 49_500);
+  assert.equal(service.userCredit(service.users.keys().next().value ?? assert.fail())?.balance, 49_500);
 });
 
 test("the same card at two terminals releases each job once", async () => {

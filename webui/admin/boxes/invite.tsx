@@ -12,14 +12,14 @@ import { sendFile } from "../../shared/send-file.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 
-type Invited = ClientAnswer<Contract["POST /api/v1/cluster/invitations"]>;
+type InvitationsAnswer = ClientAnswer<Contract["POST /api/v1/cluster/invitations"]>;
 
 export function Invite() {
   const { say, date } = useWords();
   const { data } = useQuery({ queryKey: ["cluster", "invitations"], queryFn: () => ask("GET /api/v1/cluster/invitations") });
   const bring = useAct(async (list: File) => {
     const type = { "content-type": "application/octet-stream" };
-    return (await sendFile(new XMLHttpRequest(), "/api/v1/cluster/invitations", list, () => undefined, type)) as Invited;
+    return (await sendFile(new XMLHttpRequest(), "/api/v1/cluster/invitations", list, () => undefined, type)) as InvitationsAnswer;
   });
   const end = useAct((name: string) => ask("DELETE /api/v1/cluster/invitations/{name}", { params: { name } }));
   return (
@@ -61,7 +61,7 @@ export function Invite() {
   );
 }
 
-function Made({ invited: { boxes, until } }: { readonly invited: Invited }) {
+function Made({ invited: { boxes, until } }: { readonly invited: InvitationsAnswer }) {
   const { say, date, language } = useWords();
   const head = [say("admin.name"), say("boxes.invite.place"), say("boxes.invite.token")];
   const file = (): string => csvOf(language, [head, ...boxes.map(({ name, place = "", token }) => [name, place, token])]);

@@ -6,7 +6,7 @@ import type { UserView } from "../../../daemon/api/contract/users.ts";
 import { plain } from "../../../daemon/words/index.ts";
 import { ask, Problem } from "../../shared/api.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { numberOf, standingOf } from "../job-words.ts";
+import { numberOf, stateLabelOf } from "../job-words.ts";
 import { useWordOfPrinter } from "../printer-words.ts";
 import { usePermissions } from "../permissions.tsx";
 import { type PaletteCommand, type PricedPlace, release, remove, topUp } from "./commands.ts";
@@ -70,7 +70,7 @@ export function useTold(typed: string): CommandMatches | undefined {
   if (number !== wish.number) return { deeds: [] };
   if (job.error && !job.data) return { deeds: [], says: job.error instanceof Problem ? job.error.message : words.say("page.lost") };
   if (!job.data) return { deeds: [] };
-  if (!job.data.held) return { deeds: [], says: words.say("admin.find.over", { number, word: standingOf(words, job.data).word }) };
+  if (!job.data.held) return { deeds: [], says: words.say("admin.find.over", { number, word: stateLabelOf(words, job.data).word }) };
   return wish.act === "delete" ? { deeds: [remove(words, job.data, wish.reason)] } : released(words, job.data, wish.printer, wordOf);
 }
 

@@ -2,7 +2,7 @@
 import { Select, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
-import type { PlaceView } from "../../../daemon/api/contract/place.ts";
+import type { LocaleView } from "../../../daemon/api/contract/place.ts";
 import { formatTime } from "../../../daemon/words/format.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
@@ -25,7 +25,7 @@ export function Place(props: StepProps) {
   );
 }
 
-function Form({ place, run, next }: StepProps & { readonly place: PlaceView }) {
+function Form({ place, run, next }: StepProps & { readonly place: LocaleView }) {
   const { say, language: read } = useWords();
   // On the first visit what the browser knows is likelier than what a new box was born with.
   const isFirst = run.step === "place";

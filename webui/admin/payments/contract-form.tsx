@@ -11,7 +11,7 @@ import { Copied } from "../../shared/copied.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { ToldOrConflict } from "../conflict.tsx";
-import { type Naming, TitledNameInput, titleOf } from "../name-input.tsx";
+import { type NameAndTitle, TitledNameInput, titleOf } from "../name-input.tsx";
 
 interface Props {
   readonly contract?: PaymentContractView;
@@ -32,7 +32,7 @@ const amountsIn = (typed: string): (number | undefined)[] =>
 
 export function ContractForm({ contract, providers, done, added, anew }: Props) {
   const { say, money, language } = useWords();
-  const [naming, setNaming] = useState<Naming>({ name: contract?.name ?? "", title: contract?.title ?? "" });
+  const [naming, setNaming] = useState<NameAndTitle>({ name: contract?.name ?? "", title: contract?.title ?? "" });
   const [chosen, choose] = useState(contract?.provider ?? providers[0]?.name ?? "");
   const [fields, setFields] = useState<Readonly<Record<string, string>>>(contract?.fields ?? {});
   const [amounts, setAmounts] = useState((contract?.amounts ?? []).map((amount) => formatAmount(language, amount)).join(" "));
@@ -88,8 +88,8 @@ export function ContractForm({ contract, providers, done, added, anew }: Props) 
 
 interface NameProps extends Pick<Props, "providers"> {
   readonly contract: PaymentContractView | undefined;
-  readonly naming: Naming;
-  readonly setNaming: (naming: Naming) => void;
+  readonly naming: NameAndTitle;
+  readonly setNaming: (naming: NameAndTitle) => void;
   readonly chosen: string;
   readonly choose: (provider: string) => void;
 }

@@ -10,7 +10,7 @@ import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { usePermissions } from "../permissions.tsx";
 
-interface Compared {
+interface StatementComparison {
   readonly lines: number;
   readonly differences: readonly PaymentDifferenceView[];
 }
@@ -34,7 +34,7 @@ export function Statement() {
     ({ contract, file }: { contract: string; file: File }) =>
       sendFile(new XMLHttpRequest(), address("POST /api/v1/payment-contracts/{contract}/statement", { contract }), file, () => undefined, {
         "content-type": "text/csv",
-      }) as Promise<Compared>,
+      }) as Promise<StatementComparison>,
   );
   if (!data || data.contracts.length === 0) return null;
   return (

@@ -6,7 +6,7 @@ import type { Clock } from "../../../runtime/clock.ts";
 import type { JobView, ServiceEvent, PrintService } from "../print-service.ts";
 import { type QueueOffer, offerOf } from "../queue-offer.ts";
 import type { QueueCount } from "../queue-counts.ts";
-import { type QueueStanding, queueState } from "../queue-state.ts";
+import { type QueueState, queueState } from "../queue-state.ts";
 
 export const events = [
   ...(["job-created", "job-completed", "job-stopped", "job-state-changed", "job-config-changed"] as const),
@@ -14,39 +14,39 @@ export const events = [
 ] as const;
 export type EventName = (typeof events)[number];
 
-export interface Happening {
+export interface QueueEvent {
   /** ms since 1970. */
   readonly at: number;
   readonly queue: QueueName;
   /** Names of the event, most telling first: a subscriber hears of it once, by the first of these it asked for. */
   readonly events: readonly EventName[];
-  readonly standing: QueueStanding;
+  readonly standing: QueueState;
   readonly job?: JobView;
 }
 
-export interface HappeningsParts {
+export interface QueueEventsParts {
   readonly service: Pick<PrintService, "ask" | "conditions" | "find" | "follow" | "list" | "reads">;
   readonly clock: Pick<Clock, "now">;
   readonly jobsOf: (queue: QueueName) => QueueCount;
-  readonly tell: (happening: Happening) => void;
+  readonly tell: (queueEvent: QueueEvent) => void;
 }
 
 interface KnownQueue {
   readonly offer: QueueOffer;
-  readonly standing: QueueStanding;
+  readonly standing: QueueState;
   readonly stateAt: number;
   readonly configAt: number;
 }
 
-export class Happenings {
-  readonly #parts: HappeningsParts;
+export class QueueEvents {
+  readonly #parts: QueueEventsParts;
   readonly #since: number;
   readonly #queues = new Map<QueueName, KnownQueue>();
   /** Jobs as they were last reported; only while there are subscribers. */
   #jobs: Map<number, JobView> | undefined;
   readonly #unfollow: () => void;
 
-  constructor(parts: HappeningsParts) {
+  constructor(parts: QueueEventsParts) {
     this.#parts = parts;
     this.#since = parts.clock.now();
     this.#unfollow = parts.service.follow((news) => this.#heard(news));

@@ -8,15 +8,15 @@ import { jobStates, printerStates } from "../../protocol/codes.ts";
 import { type Attribute, type Group, tags } from "../../protocol/message.ts";
 import { queuePath } from "../target.ts";
 import { stateForClient } from "../client-quirks.ts";
-import type { Happening } from "./events.ts";
+import type { QueueEvent } from "./events.ts";
 import type { Notice, Subscription } from "./subscriptions.ts";
 
 /** `base`: `ipp://host:port`, as this client reaches the box. */
-export function noticeGroup(subscription: Subscription, { sequence, event, happening }: Notice, base: string, queue: Queue): Group {
+export function noticeGroup(subscription: Subscription, { sequence, event, queueEvent }: Notice, base: string, queue: Queue): Group {
   const language = languageOf(subscription.language);
-  const { at, job, standing } = happening;
+  const { at, job, standing } = queueEvent;
   // A subscriber to any change of state hears which one it was.
-  const [exactly = event] = happening.events;
+  const [exactly = event] = queueEvent.events;
   const said = fill(language, `event.${exactly}` as Key, { title: job?.job.title ?? "", queue: queue.name });
   return group(tags.eventNotification, [
     attribute("notify-charset", tags.charset, "utf-8"),
@@ -33,11 +33,11 @@ export function noticeGroup(subscription: Subscription, { sequence, event, happe
     enumeration("printer-state", printerStates[standing.state]),
     setOf("printer-state-reasons", tags.keyword, standing.reasons.length > 0 ? standing.reasons : ["none"]),
     boolean("printer-is-accepting-jobs", !queue.closed),
-    ...jobAttributes(happening, queue, subscription.userAgent),
+    ...jobAttributes(queueEvent, queue, subscription.userAgent),
   ]);
 }
 
-function jobAttributes({ job }: Happening, queue: Queue, userAgent: string | undefined): readonly (Attribute | undefined)[] {
+function jobAttributes({ job }: QueueEvent, queue: Queue, userAgent: string | undefined): readonly (Attribute | undefined)[] {
   if (job === undefined) return [];
   const { state, reasons } = stateForClient(job, queue, userAgent);
   return [

@@ -3,12 +3,12 @@ import type { QueueName } from "../../../domain/ids.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import type { PrintService } from "../print-service.ts";
 import { type QueueCount, queueCounts } from "../queue-counts.ts";
-import { Happenings } from "./events.ts";
+import { QueueEvents } from "./events.ts";
 import type { SubscriptionStorage } from "./subscription-file.ts";
 import { Subscriptions } from "./subscriptions.ts";
 
 export interface Notify {
-  readonly happenings: Happenings;
+  readonly queueEvents: QueueEvents;
   readonly subscriptions: Subscriptions;
   /** Number of a queue's jobs that have not ended, and whether one is being printed. Counted now and then. */
   readonly jobsOf: (queue: QueueName) => QueueCount;
@@ -19,10 +19,10 @@ export interface Notify {
 export function openNotify(service: PrintService, clock: Clock, keeping?: SubscriptionStorage): Notify {
   const jobsOf = queueCounts(service, clock);
   const subscriptions = new Subscriptions(clock, service, keeping);
-  const happenings = new Happenings({ service, clock, jobsOf, tell: (happening) => subscriptions.tell(happening) });
+  const queueEvents = new QueueEvents({ service, clock, jobsOf, tell: (queueEvent) => subscriptions.tell(queueEvent) });
   if (subscriptions.any) {
-    happenings.listen(true);
-    happenings.restarted();
+    queueEvents.listen(true);
+    queueEvents.restarted();
   }
-  return { happenings, subscriptions, jobsOf, close: () => happenings.close() };
+  return { queueEvents, subscriptions, jobsOf, close: () => queueEvents.close() };
 }

@@ -4,7 +4,7 @@ import type { QueueName } from "../../../domain/ids.ts";
 import { isEnded } from "../../../domain/job.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { type Caller, type KnownCaller, mayTouchAs } from "../caller.ts";
-import type { EventName, Happening } from "./events.ts";
+import type { EventName, QueueEvent } from "./events.ts";
 import type { SubscriptionStorage, StoredSubscription } from "./subscription-file.ts";
 
 export interface SubscriptionRequest {
@@ -23,7 +23,7 @@ export interface SubscriptionRequest {
 export interface Notice {
   readonly sequence: number;
   readonly event: EventName;
-  readonly happening: Happening;
+  readonly queueEvent: QueueEvent;
   /** Monotonic ms. */
   readonly until: number;
 }
@@ -122,14 +122,14 @@ export class Subscriptions {
   }
 
   /** To each who asked for it, and may know of the job it is about. */
-  tell(happening: Happening): void {
-    const { queue, job, events } = happening;
+  tell(queueEvent: QueueEvent): void {
+    const { queue, job, events } = queueEvent;
     this.#forget();
     for (const kept of this.#kept.values()) {
       if (kept.queue !== queue || (kept.job !== undefined && kept.job !== job?.job.number)) continue;
       if (job && !mayTouchAs(kept.by, job.job, this.#service)) continue;
       const event = events.find((each) => kept.events.includes(each));
-      if (event !== undefined) kept.notices.push({ sequence: ++kept.sequence, event, happening, until: this.#after(eventLife) });
+      if (event !== undefined) kept.notices.push({ sequence: ++kept.sequence, event, queueEvent, until: this.#after(eventLife) });
       if (kept.notices.length > mostNotices) kept.notices.shift();
       const isLast = kept.job !== undefined && job !== undefined && isEnded(job.state);
       if (isLast) kept.endsAt = this.#after(eventLife);

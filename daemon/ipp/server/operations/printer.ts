@@ -1,20 +1,27 @@
 // Get-Printer-Attributes and Identify-Printer; and the list of queues, as clients of CUPS ask a print server (ChromeOS, `lp -h`,
 // BrowsePoll).
 import { type Answer, ok, say, unsupportedOf } from "../answer.ts";
-import { printerAttributes } from "../attributes.ts";
 import { group, numberOf, textOf, textsOf } from "../../protocol/build.ts";
 import { statuses } from "../../protocol/codes.ts";
 import { baseOf } from "../job-attributes.ts";
 import { type Group, tags } from "../../protocol/message.ts";
 import { offerOf } from "../queue-offer.ts";
-import { identityOf } from "../printer/identity.ts";
-import type { PrinterSubject } from "../printer/line.ts";
+import { abilities } from "../printer/abilities.ts";
+import { identity, identityOf } from "../printer/identity.ts";
+import type { PrinterAttribute, PrinterSubject } from "../printer/line.ts";
+import { notify } from "../printer/notify.ts";
+import { raster } from "../printer/raster.ts";
+import { state } from "../printer/state.ts";
+import { templates } from "../printer/templates.ts";
 import { personalName, type Queue } from "../../../domain/printing.ts";
 import type { Call, IppContext } from "../ipp-context.ts";
 import { selectAttributes } from "../requested-attributes.ts";
 import { trustsNamesFrom } from "../caller.ts";
 import { queuePath } from "../target.ts";
 import { formatOf } from "./format.ts";
+
+/** Attributes of a queue as IPP's Printer object, one line of data for each (RFC 8011 §5.4, PWG 5100.1, .7, .11, .13, .14). */
+const printerAttributes: readonly PrinterAttribute[] = [...identity, ...state, ...abilities, ...notify, ...raster, ...templates];
 
 export function getPrinterAttributes(call: Call, context: IppContext): Answer {
   const { queue } = call;
@@ -54,7 +61,7 @@ function printerGroup(call: Call, context: IppContext, queue: Queue): Group {
     language: call.language,
     version: context.version,
     now: context.clock.now(),
-    changes: context.happenings.changes(queue.name),
+    changes: context.queueEvents.changes(queue.name),
     uris: urisOf(call, context, queue),
     web: webOf(call, context),
     reprints: context.service.reprints,

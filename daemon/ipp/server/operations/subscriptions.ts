@@ -40,7 +40,7 @@ function answerFor(made: readonly Group[], call: Call): Answer {
 }
 
 /** One group for each that was asked for: its number, or why it is none. A job may bring its subscriptions along. */
-export function subscribe(call: Call, { happenings, subscriptions }: IppContext, queue: Queue, job?: number): readonly Group[] {
+export function subscribe(call: Call, { queueEvents, subscriptions }: IppContext, queue: Queue, job?: number): readonly Group[] {
   const { userAgent } = call.connection;
   const about = { queue: queue.name, ...(job === undefined ? {} : { job }), ...(userAgent === undefined ? {} : { userAgent }) };
   const made = groupsOf(call.message, tags.subscription).map((each) => {
@@ -50,8 +50,8 @@ export function subscribe(call: Call, { happenings, subscriptions }: IppContext,
     const lease = job === undefined ? integer("notify-lease-duration", subscription.granted) : undefined;
     return group(tags.subscription, [integer("notify-subscription-id", subscription.id), lease]);
   });
-  happenings.listen(subscriptions.any);
-  if (made.length > 0) happenings.look(queue, job);
+  queueEvents.listen(subscriptions.any);
+  if (made.length > 0) queueEvents.look(queue, job);
   return made;
 }
 
@@ -127,7 +127,7 @@ export function cancelSubscription(call: Call, context: IppContext): Answer {
   const subscription = named(call, context);
   if (subscription === undefined) return unknown;
   context.subscriptions.cancel(subscription);
-  context.happenings.listen(context.subscriptions.any);
+  context.queueEvents.listen(context.subscriptions.any);
   return ok();
 }
 
@@ -148,7 +148,7 @@ export function getNotifications(call: Call, context: IppContext): Answer {
   const heard = found.flatMap(({ subscription, from: first }) => {
     const queue = subscription && context.service.ask({ name: "queue", queue: subscription.queue });
     if (!queue) return [];
-    context.happenings.look(queue, subscription.job);
+    context.queueEvents.look(queue, subscription.job);
     return subscription.notices
       .filter(({ sequence }) => sequence >= first)
       .map((notice) => noticeGroup(subscription, notice, baseOf(call), queue));

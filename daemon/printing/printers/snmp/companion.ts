@@ -49,7 +49,7 @@ class Pages {
   readonly #device: PrinterDevice;
   readonly agent: Agent;
   readonly #deps: AgentDeps;
-  readonly #strangers: ForeignPageDetector;
+  readonly #foreignPages: ForeignPageDetector;
   #printing = 0;
   /** The driver heard a number of its own last time. */
   #driverCounts = false;
@@ -60,13 +60,13 @@ class Pages {
     this.#device = device;
     this.agent = agent;
     this.#deps = deps;
-    this.#strangers = new ForeignPageDetector(deps.clock);
+    this.#foreignPages = new ForeignPageDetector(deps.clock);
   }
 
   /** A count that was read between the jobs of this box. */
   between(lifeCount: LifeCount | undefined): Pick<PrinterStatus, "lifeCount"> {
     if (lifeCount === undefined || this.#printing > 0) return {};
-    this.#strangers.look(lifeCount);
+    this.#foreignPages.look(lifeCount);
     return { lifeCount };
   }
 
@@ -79,7 +79,7 @@ class Pages {
     try {
       const evidence = await this.#device.print(order, { ...following, started });
       if (!evidence.sent) return evidence;
-      this.#strangers.printed(wholeJob(order.expected, before?.unit ?? "impressions").most);
+      this.#foreignPages.printed(wholeJob(order.expected, before?.unit ?? "impressions").most);
       this.#driverCounts = isCounted(evidence);
       if (this.#driverCounts || before === undefined) return evidence;
       const full = await withPages(evidence, this.agent, before, order.expected, { ...following, clock: this.#deps.clock });
@@ -94,7 +94,7 @@ class Pages {
   async #before(signal: AbortSignal): Promise<LifeCount | undefined> {
     const count = this.#driverCounts ? undefined : await this.agent.count(signal);
     if (count === undefined) return undefined;
-    const wereNone = this.#strangers.none;
-    return this.#strangers.look(count) === 0 && wereNone && count.count !== this.#stuckAt ? count : undefined;
+    const wereNone = this.#foreignPages.none;
+    return this.#foreignPages.look(count) === 0 && wereNone && count.count !== this.#stuckAt ? count : undefined;
   }
 }

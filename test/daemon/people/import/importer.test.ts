@@ -131,7 +131,7 @@ test("credit of another product is given once, adds up, and goes with the import
   const { accounting, importer } = await place(t);
   const balance = (login: string): number => {
     const user = accounting.ask({ name: "user-by-login", login });
-    return (user && accounting.ask({ name: "purse", user: user.id })?.balance) ?? 0;
+    return (user && accounting.ask({ name: "user-credit", user: user.id })?.balance) ?? 0;
   };
   const export1 = "Nom;Nom affich\u00e9;Cr\u00e9dit\nann;Ann;12,50 EUR\nbob;Bob;1 000,00\neve;Eve;0,00\n";
   const one = importer();

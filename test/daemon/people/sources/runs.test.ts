@@ -86,7 +86,7 @@ test("people come from a list, change with it, and are left alone when it says t
 test("a list gives credit and PIN once, whatever it says later", async (t) => {
   const { read, named, accounting, given } = await place(t);
   const listed = (credit: string): string => `login;solde;pin\namelie;${credit};0420\npaul;-3,00;12`;
-  const balance = (): number | undefined => accounting.ask({ name: "purse", user: named("amelie")?.id ?? ("" as never) })?.balance;
+  const balance = (): number | undefined => accounting.ask({ name: "user-credit", user: named("amelie")?.id ?? ("" as never) })?.balance;
   const first = await read(listed("12,50 €"));
   assert.deepEqual([first.counts?.added, first.counts?.refused, balance(), given], [2, 1, 125_000, ["0420"]]);
   await read(listed("99,00"));
@@ -141,11 +141,11 @@ test("half a school is gone: they stay until an administrator says yes, and thei
   const sure = await read(rows(0, 100), 100);
   assert.deepEqual([sure.awaits, sure.counts?.left], [undefined, 100]);
   assert.equal(accounting.ask({ name: "user", id: gone.id })?.closed, true);
-  assert.equal(accounting.ask({ name: "purse", user: gone.id })?.balance, 50_000);
+  assert.equal(accounting.ask({ name: "user-credit", user: gone.id })?.balance, 50_000);
   assert.equal((await read(rows(0, 99))).counts?.left, 1, "after a yes the days are counted anew");
   await read(rows(0, 200));
   assert.equal(named("p150")?.id, gone.id, "who returns is the same person");
-  assert.equal(accounting.ask({ name: "purse", user: gone.id })?.balance, 50_000);
+  assert.equal(accounting.ask({ name: "user-credit", user: gone.id })?.balance, 50_000);
 });
 
 test("49 people fewer each hour are noticed at the second hour", async (t) => {

@@ -81,7 +81,7 @@ test("twelve directories fill one box, with a paul in two of them; one that answ
 
   const creditOf = (typed: string): number | undefined => {
     const user = accounting.ask({ name: "user-by-name", typed })?.id;
-    return user && accounting.ask({ name: "purse", user })?.balance;
+    return user && accounting.ask({ name: "user-credit", user })?.balance;
   };
   const paul = accounting.ask({ name: "user-by-name", typed: "paul@realm0.example" });
   assert.ok(paul);

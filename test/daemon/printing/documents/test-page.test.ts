@@ -75,7 +75,7 @@ test("where somebody else's job has the printer, the page waits, and then says s
   const held = Promise.withResolvers<void>();
   const { printer, outcome, delivery } = await pressed(t);
   assert.deepEqual(outcome, { done: true });
-  const job = delivery.alone(hall, new AbortController().signal, () => held.promise);
+  const job = delivery.runExclusive(hall, new AbortController().signal, () => held.promise);
   const log = createLog({ level: "error" });
   const busy = await printTestPage({ delivery, clock: hasty, random: systemRandom, log }, hall, { kind: "operator", name: "odile" });
   assert.match(told(busy), /too many jobs are waiting/);

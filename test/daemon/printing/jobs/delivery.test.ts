@@ -4,7 +4,7 @@ import { test } from "node:test";
 import type { Evidence } from "../../../../daemon/domain/evidence.ts";
 import type { JobId, PrinterName, ReservationId } from "../../../../daemon/domain/ids.ts";
 import type { Quote } from "../../../../daemon/domain/price.ts";
-import { createDelivery, type DeliveryFollowing } from "../../../../daemon/printing/jobs/delivery.ts";
+import { createDelivery, type DeliveryObserver } from "../../../../daemon/printing/jobs/delivery.ts";
 import type { JobWatcher, PrinterDevice, PrintOrder, Progress } from "../../../../daemon/printing/printers/drivers/contract.ts";
 import { Fault, isFault } from "../../../../daemon/runtime/faults.ts";
 import { createLog } from "../../../../daemon/runtime/log.ts";
@@ -49,7 +49,7 @@ function stage() {
       handle: async (job, handle) => void steps.push(`handle ${job} ${handle}`),
     },
   });
-  const deliver = (name: string, following: DeliveryFollowing = follow()): Promise<Evidence> =>
+  const deliver = (name: string, following: DeliveryObserver = follow()): Promise<Evidence> =>
     delivery.deliver(
       orderOf(3, { reference: `${name}.r` }),
       { id: name as JobId },

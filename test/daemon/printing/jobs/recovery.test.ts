@@ -43,6 +43,6 @@ test("a damaged delivery record ends as unknown: nothing is charged, nothing sen
   await recovery.pass();
 
   assert.deepEqual(accounting.ask({ name: "reservations" }), []);
-  assert.deepEqual(accounting.ask({ name: "purse", user: ann })?.spendable, 50_000);
+  assert.deepEqual(accounting.ask({ name: "user-credit", user: ann })?.spendable, 50_000);
   assert.equal(accounting.ask({ name: "ended-job", id: job.id })?.review, "printer-lost");
 });

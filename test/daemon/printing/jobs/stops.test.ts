@@ -42,7 +42,7 @@ async function printing({ out = 0 } = {}) {
     releases: { running: () => undefined },
     recovery: { stop: settle },
   };
-  const spendable = () => accounting.ask({ name: "purse", user: ann })?.spendable;
+  const spendable = () => accounting.ask({ name: "user-credit", user: ann })?.spendable;
   return { parts, job, accounting, clock, spendable };
 }
 

@@ -1,7 +1,7 @@
 // Tests that each printer has one job at a time.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { createLanes, longestWaitMs, mostWaiting } from "../../../../daemon/printing/printers/printer-queues.ts";
+import { createPrinterQueues, longestWaitMs, mostWaiting } from "../../../../daemon/printing/printers/printer-queues.ts";
 import { isFault } from "../../../../daemon/runtime/faults.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
 
@@ -17,14 +17,14 @@ function gate(): { open: () => void; passed: Promise<void> } {
 }
 
 test("in the order they came, each told how many are before it", async () => {
-  const lanes = createLanes<string>(new ManualClock());
+  const lanes = createPrinterQueues<string>(new ManualClock());
   const [gates, told, ran]: [ReturnType<typeof gate>[], string[], number[]] = [[gate(), gate(), gate()], [], []];
   const run = (i: number, passed: Promise<void>): Promise<void> => {
     ran.push(i);
     return passed;
   };
   const running = gates.map(({ passed }, i) =>
-    lanes.alone(
+    lanes.runExclusive(
       "p",
       never,
       (ahead) => told.push(`${i}:${ahead}`),
@@ -33,7 +33,7 @@ test("in the order they came, each told how many are before it", async () => {
   );
   await turn();
   assert.deepEqual([ran, lanes.length("p")], [[0], 3]);
-  await lanes.alone(
+  await lanes.runExclusive(
     "other",
     never,
     () => assert.fail(),
@@ -48,9 +48,9 @@ test("in the order they came, each told how many are before it", async () => {
 });
 
 test("one that fails, or gives up waiting, frees its place", async () => {
-  const lanes = createLanes<string>(new ManualClock());
+  const lanes = createPrinterQueues<string>(new ManualClock());
   const [first, stop] = [gate(), new AbortController()];
-  const failing = lanes.alone(
+  const failing = lanes.runExclusive(
     "p",
     never,
     () => undefined,
@@ -59,13 +59,13 @@ test("one that fails, or gives up waiting, frees its place", async () => {
       throw new Error("broken");
     },
   );
-  const waiting = lanes.alone(
+  const waiting = lanes.runExclusive(
     "p",
     stop.signal,
     () => undefined,
     async () => assert.fail(),
   );
-  const third = lanes.alone(
+  const third = lanes.runExclusive(
     "p",
     never,
     () => undefined,
@@ -77,7 +77,7 @@ test("one that fails, or gives up waiting, frees its place", async () => {
   await assert.rejects(failing, /broken/);
   assert.equal(await third, "done");
   await assert.rejects(
-    lanes.alone(
+    lanes.runExclusive(
       "p",
       stop.signal,
       () => undefined,
@@ -89,16 +89,16 @@ test("one that fails, or gives up waiting, frees its place", async () => {
 
 test("bounded in number and in time", async () => {
   const clock = new ManualClock();
-  const lanes = createLanes<string>(clock);
+  const lanes = createPrinterQueues<string>(clock);
   const first = gate();
-  const running = lanes.alone(
+  const running = lanes.runExclusive(
     "p",
     never,
     () => undefined,
     () => first.passed,
   );
   const waiting = Array.from({ length: mostWaiting }, () =>
-    lanes.alone(
+    lanes.runExclusive(
       "p",
       never,
       () => undefined,
@@ -107,7 +107,7 @@ test("bounded in number and in time", async () => {
   );
   const outcomes = Promise.allSettled(waiting);
   await assert.rejects(
-    lanes.alone(
+    lanes.runExclusive(
       "p",
       never,
       () => undefined,
@@ -123,12 +123,12 @@ test("bounded in number and in time", async () => {
 });
 
 test("one who waits comes next, or after somebody else; whoever runs stays", async () => {
-  const lanes = createLanes<string>(new ManualClock());
+  const lanes = createPrinterQueues<string>(new ManualClock());
   const first = gate();
   const ran: string[] = [];
   const told: string[] = [];
   const running = ["a", "b", "c", "d"].map((who) =>
-    lanes.alone(
+    lanes.runExclusive(
       "p",
       never,
       (ahead) => told.push(`${who}:${ahead}`),

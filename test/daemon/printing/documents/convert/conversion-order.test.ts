@@ -87,8 +87,8 @@ test("a document that cannot be made leaves its job held and its owner's money a
   assert.ok(!isRefusal(running), JSON.stringify(running));
   const settled = await running.done;
   assert.equal(settled.heldAgain, true);
-  const purse = accounting.ask({ name: "purse", user: ann });
-  assert.deepEqual([purse?.balance, purse?.reserved], [50_000, 0]);
+  const userCredit = accounting.ask({ name: "user-credit", user: ann });
+  assert.deepEqual([userCredit?.balance, userCredit?.reserved], [50_000, 0]);
   assert.match(reasonSentence("en", "engine-failed") ?? "", /couldn't be converted/);
   assert.match(reasonSentence("fr", "engine-failed") ?? "", /converti/);
 });
