@@ -3,6 +3,7 @@ import type { DecidedOutcome, FollowedProjection, KeyValue, RevisionChanges, Sta
 import { AmbiguousOutcome, StoreUnavailable } from "../cluster/index.ts";
 import type { Account } from "./domain/account.ts";
 import type { Engine } from "./domain/conversion.ts";
+import { defined } from "./domain/defined.ts";
 import type { BoxId, JobId, UserId } from "./domain/ids.ts";
 import type { Job } from "./domain/job.ts";
 import type { Row } from "./domain/ledger.ts";
@@ -314,7 +315,7 @@ export class BoxAccounting implements Accounting {
     if (value !== undefined) {
       const job = JSON.parse(value) as Job;
       const before = this.#index.put(job);
-      this.#tell({ kind: "job", revision, job, ended: false, ...(before === undefined ? {} : { before }) });
+      this.#tell({ kind: "job", revision, job, ended: false, ...defined({ before }) });
       return;
     }
     const row = rows.find((row) => row.kind === "job" && row.job === id);

@@ -7,6 +7,7 @@ import { parseArgs } from "node:util";
 import type { Listen } from "../config/index.ts";
 import type { Box, BoxOptions } from "./box.ts";
 import type { Settings } from "./cli/context.ts";
+import { defined } from "./domain/defined.ts";
 import { systemClock } from "./runtime/clock.ts";
 import { isFault } from "./runtime/faults.ts";
 import { systemRandom } from "./runtime/random.ts";
@@ -124,7 +125,7 @@ async function runOptions(args: readonly string[]): Promise<BoxOptions | string>
     }
     return {
       data: values.data ?? readEnvironment().dataDirectory,
-      ...(values.config === undefined ? {} : { config: values.config }),
+      ...defined({ config: values.config }),
       ...listens,
     };
   } catch (error) {
@@ -166,7 +167,7 @@ async function settings(file: string | undefined, data: string): Promise<Setting
     import("./adapters/device-plan.ts"),
     import("./settings.ts"),
   ]);
-  const asked = { data, ...(file === undefined ? {} : { file }), flags: {}, judge: () => [] };
+  const asked = { data, ...defined({ file }), flags: {}, judge: () => [] };
   const read = await readSettings(asked).catch((error: unknown) => {
     if (isFault(error, "config-invalid")) return error.message.split("\n");
     throw error;

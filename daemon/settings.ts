@@ -19,6 +19,7 @@ import {
   typedValue,
   writtenText,
 } from "../config/index.ts";
+import { defined } from "./domain/defined.ts";
 import { type Refusal, refuse } from "./domain/refusal.ts";
 import { Fault } from "./runtime/faults.ts";
 import { replaceFile } from "./runtime/files.ts";
@@ -93,7 +94,7 @@ export async function readSettings(asked: SettingsSources): Promise<BoxSettings>
       retry: "never",
     });
   }
-  return new BoxSettings(asked, loaded, { ...(own === undefined ? {} : { own }), ...(given === undefined ? {} : { given }) });
+  return new BoxSettings(asked, loaded, { ...defined({ own, given }) });
 }
 
 /** Back to what the box ran with; what it could not start with stays beside it. false: that is what it ran with. */

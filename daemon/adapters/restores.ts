@@ -6,6 +6,7 @@ import type { Restores } from "../api/deps.ts";
 import type { RestoreView } from "../api/contract/restore.ts";
 import type { Accounting } from "../accounting.ts";
 import type { Books, Keeper } from "../books/index.ts";
+import { defined } from "../domain/defined.ts";
 import type { BoxId } from "../domain/ids.ts";
 import { isHeld } from "../domain/job.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
@@ -145,14 +146,14 @@ async function viewOf(parts: RestoreParts, { id, bytes, prepared }: UploadedBack
     id,
     bytes,
     ...(about === undefined ? {} : { madeAt: about.madeAt, version: about.version }),
-    ...(authority === undefined ? {} : { authority }),
+    ...defined({ authority }),
     awaited: [...awaited],
     box: { id: box, name: about?.name ?? boxName, same: isSame },
     currency,
     users,
     jobs: held.size,
     rows: rows + outbox.size,
-    ...(lastAt === undefined ? {} : { lastAt }),
+    ...defined({ lastAt }),
     credit,
     lost: await lostOf(parts, prepared),
     documents: {
@@ -184,5 +185,5 @@ async function lostOf(parts: RestoreParts, { rows, hash, outbox }: PreparedBacku
       lost.charged += row.charged;
     }
   }
-  return { ...lost, ...(since === undefined ? {} : { since }) };
+  return { ...lost, ...defined({ since }) };
 }

@@ -2,6 +2,7 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { type Alert, type AlertDevice, type AlertFacts, alertsIn, isSameAlert } from "../domain/alert.ts";
+import { defined } from "../domain/defined.ts";
 import type { CommandId } from "../domain/ids.ts";
 import { isFault } from "../runtime/faults.ts";
 import { replaceFile } from "../runtime/files.ts";
@@ -76,7 +77,7 @@ export class AlertWatch {
       ...own,
       ...others.map(({ id, state, seenAt }) => ({
         device: { kind: "box", name: id } as const,
-        alerts: state === "silent" ? [{ cause: "offline", ...(seenAt === undefined ? {} : { since: seenAt }) } as const] : [],
+        alerts: state === "silent" ? [{ cause: "offline", ...defined({ since: seenAt }) } as const] : [],
       })),
     ];
   }
@@ -89,7 +90,7 @@ export class AlertWatch {
     for (const { since, ...facts } of alerts) {
       const known = seen.find((each) => isSameAlert(each.facts, facts));
       if (known) known.goneAt = undefined;
-      else seen.push({ facts, from: now, isReported: false, ...(since === undefined ? {} : { since }) });
+      else seen.push({ facts, from: now, isReported: false, ...defined({ since }) });
     }
     const left = seen.filter((each) => {
       const { facts, from, since = wallTime(from) } = each;

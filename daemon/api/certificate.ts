@@ -2,6 +2,7 @@
 import { X509Certificate } from "node:crypto";
 import type { AcmeProblem, AcmeSettings } from "../certificates/acme.ts";
 import { isDnsName } from "../certificates/names.ts";
+import { defined } from "../domain/defined.ts";
 import { type Refusal, refuse } from "../domain/refusal.ts";
 import { type Language, say } from "../words/index.ts";
 import type { CertificateView, certificateRoutes } from "./contract/certificate.ts";
@@ -26,7 +27,7 @@ export const certificateHandlers: Handlers<typeof certificateRoutes> = {
   "GET /api/v1/trust": async (deps) => {
     const { source, authority } = deps.certificates.state();
     const { name, https } = await deps.status();
-    return { box: name, source, ...(https === undefined ? {} : { https }), ...(authority ? { authority } : {}) };
+    return { box: name, source, ...defined({ https }), ...(authority ? { authority } : {}) };
   },
 };
 

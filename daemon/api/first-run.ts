@@ -64,10 +64,7 @@ async function viewed(deps: Deps): Promise<FirstRunView> {
   const reader = await readyReader(deps);
   return {
     open: step !== undefined,
-    ...(step === undefined ? {} : { step }),
-    ...(printer === undefined ? {} : { printer }),
-    ...(person === undefined ? {} : { person }),
-    ...(reader === undefined ? {} : { reader }),
+    ...defined({ step, printer, person, reader }),
   };
 }
 

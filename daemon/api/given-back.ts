@@ -1,4 +1,5 @@
 // Money that is given back: refunds that people ask for, credit of people who left, and credit given to others.
+import { defined } from "../domain/defined.ts";
 import { type CommandId, type ReservationId, userAccount, type UserId } from "../domain/ids.ts";
 import { type Money, money, rounded } from "../domain/money.ts";
 import type { RefundRequest } from "../domain/payment.ts";
@@ -55,7 +56,7 @@ export const givenBackHandlers: Handlers<typeof givenBackRoutes> = {
     const decided = await deps.accounting.propose({
       name: "decide-refund",
       ...{ by, user: request.user, reservation: reservation as ReservationId, amount, reason: body.reason },
-      ...(pages === undefined ? {} : { pages }),
+      ...defined({ pages }),
       ...(before.title === "" ? {} : { title: before.title }),
     });
     return isRefusal(decided) ? decided : (requestView(deps, decided) ?? before);
@@ -114,6 +115,6 @@ function leavers({ accounting }: Deps): LeaverView[] {
   const { users } = accounting.ask({ name: "people", sort: "login", down: false, words: [], closed: true, limit: mostLeavers });
   return users.flatMap(({ id, login, name, department }): LeaverView[] => {
     const { own = 0 } = accounting.ask({ name: "user-credit", user: id as UserId }) ?? {};
-    return own > 0 ? [{ id, login, name, ...(department === undefined ? {} : { department }), amount: own }] : [];
+    return own > 0 ? [{ id, login, name, ...defined({ department }), amount: own }] : [];
   });
 }

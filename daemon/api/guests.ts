@@ -1,4 +1,5 @@
 // Makes accounts for guests.
+import { defined } from "../domain/defined.ts";
 import { isRefusal, refuse } from "../domain/refusal.ts";
 import { addGuest } from "../people/guests.ts";
 import { say } from "../words/index.ts";
@@ -14,8 +15,7 @@ export const guestHandlers: Handlers<typeof guestRoutes> = {
     if (credit !== undefined && credit < 0) return refuse("bad-input", { field: "credit", detail: "too-small", n: 0 });
     const wish = {
       ...{ ...profile, word: say(deps.language, "guest.login"), reason: say(deps.language, "guest.credit.reason") },
-      ...(name === undefined ? {} : { displayName: name }),
-      ...(credit === undefined ? {} : { credit }),
+      ...defined({ displayName: name, credit }),
     };
     const guest = await addGuest(deps, wish, by);
     if (isRefusal(guest)) return guest;

@@ -6,6 +6,7 @@ import { hostname } from "node:os";
 import { join } from "node:path";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import type { Tls } from "../certificates/state.ts";
+import { defined } from "../domain/defined.ts";
 import { hasPermission, type Permission } from "../domain/permissions.ts";
 import { type Language, languageOf } from "../words/index.ts";
 import type { RouteAudience } from "./contract/route.ts";
@@ -97,7 +98,7 @@ export async function startApi(deps: Deps, options: ApiOptions): Promise<Api> {
   const https = options.https && safe && (await listen(safe, options.https));
   await listenLocally(local, socketPath(options.data));
   return {
-    addresses: { http, ...(https === undefined ? {} : { https }) },
+    addresses: { http, ...defined({ https }) },
     stop: async () => {
       local.close();
       local.closeAllConnections();

@@ -41,8 +41,7 @@ export const jobHandlers: Handlers<typeof jobRoutes> = {
     const found = deps.accounting
       .ask({
         name: "jobs",
-        ...(held === undefined ? {} : { held }),
-        ...(unclaimed === undefined ? {} : { unclaimed }),
+        ...defined({ held, unclaimed }),
         ...whose,
       })
       .filter((job) => unclaimed || !(isHeld(job) && isUnowned(job)))
@@ -199,7 +198,7 @@ async function endedJobs(
 ) {
   if (sort !== "since") return refuse("bad-input", { field: "sort", detail: "ended" });
   await deps.books.caughtUp();
-  const wanted = asked({ sort: "-ended", limit, ...(after === undefined ? {} : { after }) });
+  const wanted = asked({ sort: "-ended", limit, ...defined({ after }) });
   if (isRefusal(wanted)) return wanted;
   const { group, department, activity, format, source } = query;
   const { jobs, total } = await deps.books.endedJobs({
@@ -207,12 +206,7 @@ async function endedJobs(
     facts: defined({ group, department, activity, format, source }),
     ...defined({ saved }),
     limit: limit + 1, // one more than asked tells of a next page
-    ...(search === undefined ? {} : { search }),
-    ...(from === undefined ? {} : { since: from }),
-    ...(to === undefined ? {} : { to }),
-    ...(state === undefined ? {} : { end: state }),
-    ...(printer === undefined ? {} : { printer }),
-    ...(printed === undefined ? {} : { printed }),
+    ...defined({ search, since: from, to, end: state, printer, printed }),
     ...(wanted.after ? { before: wanted.after.id as RowId } : {}),
   });
   const last = jobs[limit - 1];
@@ -298,13 +292,15 @@ export const endedView = (deps: Deps, { job, ended, at, queue, title, named, str
   charged: row.charged,
   ...(row.service === undefined || row.service === "print" ? {} : { service: row.service }),
   ...(row.report?.saved ? { saved: amountsOf(row.report.saved) } : {}),
-  ...(row.login === undefined ? {} : { login: row.login }),
-  ...(row.printer === undefined ? {} : { printer: row.printer }),
-  ...(row.price === undefined ? {} : { price: row.price }),
-  ...(row.activity === undefined ? {} : { activity: row.activity }),
-  ...(row.fields === undefined ? {} : { fields: row.fields }),
-  ...(row.expected === undefined ? {} : { expected: row.expected }),
-  ...(row.reason === undefined ? {} : { reason: row.reason }),
+  ...defined({
+    login: row.login,
+    printer: row.printer,
+    price: row.price,
+    activity: row.activity,
+    fields: row.fields,
+    expected: row.expected,
+    reason: row.reason,
+  }),
   ...endedBy({ ...row, ended }),
   ...(row.verified === false ? { unproven: true } : {}),
   ...toReview(deps, job, row.reservation, row.review),
@@ -340,9 +336,7 @@ function described(deps: Deps, job: Job): Omit<JobView, "held"> {
     copies: job.ticket.copies * (document?.facts?.copiesInside ?? 1),
     ...(owner ? { login: owner.login } : {}),
     ...(copyOn ? { copyOn } : {}),
-    ...(job.printer === undefined ? {} : { printer: job.printer }),
-    ...(job.activity === undefined ? {} : { activity: job.activity }),
-    ...(job.fields === undefined ? {} : { fields: job.fields }),
+    ...defined({ printer: job.printer, activity: job.activity, fields: job.fields }),
     ...(document ? { format: document.format, bytes: document.bytes } : {}),
   };
 }

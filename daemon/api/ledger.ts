@@ -52,8 +52,7 @@ export const statementRows = (language: Language, rows: readonly MoneyRow[], acc
         balance: leg.balance ?? 0,
         n: leg.n ?? 0,
         by: row.by.name,
-        ...defined({ reason: reasonOf(language, row), means: row.means }),
-        ...(row.job === undefined ? {} : { job: row.job }),
+        ...defined({ reason: reasonOf(language, row), means: row.means, job: row.job }),
       })),
   );
 
@@ -70,7 +69,7 @@ export function ofJob(
   if (!job) return {};
   return {
     title: job.title,
-    ...(job.printer === undefined ? {} : { printer: job.printer }),
+    ...defined({ printer: job.printer }),
     ...(job.refunded === undefined || kind !== "charge" ? {} : { refunded: job.refunded }),
   };
 }

@@ -28,7 +28,7 @@ export const limitHandlers: Handlers<typeof limitRoutes> = {
     withOwner(deps, params, async (owner) => {
       const { version, sheets, now, span, ...limits } = body;
       const quota = { owner, limits, span, zone: zoneOf(deps, owner), ...(sheets ? { sheets } : {}), ...(now ? { now } : {}) };
-      const outcome = await deps.accounting.propose({ name: "set-quota", by, quota, ...(version === undefined ? {} : { version }) });
+      const outcome = await deps.accounting.propose({ name: "set-quota", by, quota, ...defined({ version }) });
       return isRefusal(outcome) ? outcome : quotaView(deps, outcome);
     }),
 
@@ -144,6 +144,5 @@ const rightsRow = (group: string, { all, printers = {}, printerGroups }: GroupRi
 const rulesView = ({ rules, version = 1, at, by }: RuleBook = { rules: [], zone: "", version: 0 }): RulesView => ({
   rules: structuredClone(rules) as unknown as RulesView["rules"],
   version,
-  ...(at === undefined ? {} : { at }),
-  ...(by === undefined ? {} : { by }),
+  ...defined({ at, by }),
 });

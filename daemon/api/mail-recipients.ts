@@ -1,4 +1,5 @@
 // People to whom mails about the site go, by their roles.
+import { defined } from "../domain/defined.ts";
 import type { Role, User } from "../domain/user.ts";
 import { type Language, languageOf } from "../words/index.ts";
 import type { Deps } from "./deps.ts";
@@ -14,7 +15,7 @@ type Reachable = User & { readonly email: string };
 export async function peopleWith({ accounting, clock }: Deps, roles: readonly Role[]): Promise<readonly Reachable[]> {
   const found: Reachable[] = [];
   for (let after: User["id"] | undefined; roles.length > 0; ) {
-    const people = accounting.ask({ name: "users-after", limit: peopleAtOnce, ...(after === undefined ? {} : { after }) });
+    const people = accounting.ask({ name: "users-after", limit: peopleAtOnce, ...defined({ after }) });
     found.push(
       ...people.filter((user): user is Reachable =>
         Boolean(user.email && !user.closed && user.roles?.some((role) => roles.includes(role))),

@@ -1,4 +1,5 @@
 // A user's history from the ledger, with the lines of each charge.
+import { defined } from "../domain/defined.ts";
 import { type ReservationId, userAccount } from "../domain/ids.ts";
 import type { Service } from "../domain/ledger.ts";
 import type { PriceLine } from "../domain/price.ts";
@@ -20,7 +21,7 @@ export const myHistoryHandlers: Handlers<typeof myHistoryRoutes> = {
       jobs: jobs.map((job) => ({
         ...endedView(deps, job),
         ...chargeOf(deps, job.reservation),
-        ...(job.refunded === undefined ? {} : { refunded: job.refunded }),
+        ...defined({ refunded: job.refunded }),
       })),
       total,
     };

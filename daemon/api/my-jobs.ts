@@ -93,7 +93,7 @@ export const myJobHandlers: Handlers<typeof myJobRoutes> = {
       const { asSent: before, ...plain } = changed;
       const ticket: Ticket = (asSent ?? before) ? { ...plain, asSent: true } : plain;
       const asked = confidential === undefined ? {} : { confidential };
-      const answers = { ...asked, ...defined({ fields }), ...(activity === undefined ? {} : { activity }), ...(agreed ? { agreed } : {}) };
+      const answers = { ...asked, ...defined({ fields, activity }), ...(agreed ? { agreed } : {}) };
       const outcome = await deps.accounting.propose({ name: "change-job", by, job: job.id, ticket, ...answers });
       return isRefusal(outcome) ? outcome : myJobView(deps, outcome, language, (await deps.status()).printers);
     }),
@@ -171,8 +171,7 @@ export function myJobView(deps: Deps, job: Job, language: Language, conditions: 
     layout: layoutOf(job.ticket),
     ...finishingIn(deps, job),
     ...paperIn(deps, job),
-    ...(job.activity === undefined ? {} : { activity: job.activity }),
-    ...(job.order === undefined ? {} : { order: job.order }),
+    ...defined({ activity: job.activity, order: job.order }),
     ...(isHeld(job) ? extrasOf(deps) : {}),
     ...(isHeld(job) && facts ? askedOf(deps, job) : {}),
     ...(isHeld(job) && !lock && deps.pictures.has(job.id) ? { picture: true as const } : {}),
@@ -208,7 +207,7 @@ function askedOf({ accounting }: Deps, job: Job): Pick<MyJobView, "asked"> {
   return {
     asked: {
       ...(isOpen ? { activities: activities.map(({ name }) => name) } : {}),
-      ...(agree === undefined ? {} : { agree }),
+      ...defined({ agree }),
       ...(lacks ? { fields: true as const } : {}),
     },
   };

@@ -1,4 +1,5 @@
 // Messages of the box to a user, in their language, and their preferences.
+import { defined } from "../domain/defined.ts";
 import { isFresh, type Message, noticeEvents } from "../domain/message.ts";
 import { isRefusal } from "../domain/refusal.ts";
 import type { User } from "../domain/user.ts";
@@ -26,7 +27,7 @@ export const myMessageHandlers: Handlers<typeof myMessageRoutes> = {
       user: me.id,
       event,
       ...(notice === "usual" ? {} : { notice }),
-      ...(mail === undefined ? {} : { mail }),
+      ...defined({ mail }),
     });
     return isRefusal(user) ? user : noticesOf(deps, user);
   },

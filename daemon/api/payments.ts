@@ -1,5 +1,6 @@
 // Payments on the web: contracts with providers, payments of everybody and of the caller, and the ways in for providers and their visitors.
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
+import { defined } from "../domain/defined.ts";
 import { type ContractName, creditOf, type PaymentId, reversalOf, rowId } from "../domain/ids.ts";
 
 import type { Payment, PaymentContract } from "../domain/payment.ts";
@@ -52,7 +53,7 @@ export const paymentHandlers: Handlers<typeof paymentRoutes> = {
         mode: isKnown(provider, account) ? provider.modeOf(account) : (before?.mode ?? "test"),
       },
       ...(Object.keys(secrets).length > 0 ? { secrets } : {}),
-      ...(version === undefined ? {} : { version }),
+      ...defined({ version }),
     });
     return isRefusal(contract) ? contract : contractView(deps, contract, await publicOrigin(deps));
   },
@@ -194,7 +195,7 @@ function contractView(deps: Deps, contract: PaymentContract, origin: string | un
     ...{ name, offered, version, fields: { ...fields }, amounts: [...amounts] },
     secrets: Object.keys(deps.accounting.ask({ name: "payment-secrets", contract: name })),
     ...(origin === undefined ? {} : { notification: `${origin}/payments/${name}/notification`, back: `${origin}/payments/${name}/return` }),
-    ...(problem === undefined ? {} : { problem }),
+    ...defined({ problem }),
   };
 }
 
@@ -209,7 +210,7 @@ const providerView = ({ currency }: Deps, name: string, provider: PaymentProvide
 const briefOf = ({ accounting }: Deps, { id, at, amount, state, mode, reversed, contract }: Payment) => ({
   ...{ id, at, amount, state, trial: mode !== "live" },
   provider: providerNamed(accounting.ask({ name: "payment-contract", contract })?.provider ?? "")?.title ?? contract,
-  ...(reversed === undefined ? {} : { reversed }),
+  ...defined({ reversed }),
 });
 
 function paymentView(deps: Deps, payment: Payment): PaymentView {
@@ -219,9 +220,7 @@ function paymentView(deps: Deps, payment: Payment): PaymentView {
   return {
     ...briefOf(deps, payment),
     ...{ contract, login: user?.login ?? "", name: user?.name ?? "" },
-    ...(reference === undefined ? {} : { reference }),
-    ...(doubt === undefined ? {} : { doubt }),
-    ...(reported === undefined ? {} : { reported }),
+    ...defined({ reference, doubt, reported }),
   };
 }
 

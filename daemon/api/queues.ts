@@ -1,4 +1,5 @@
 // Queues: what users print to.
+import { defined } from "../domain/defined.ts";
 import type { Queue } from "../domain/printing.ts";
 import { isRefusal } from "../domain/refusal.ts";
 import { fill } from "../words/index.ts";
@@ -19,12 +20,7 @@ export const queueHandlers: Handlers<typeof queueRoutes> = {
       name: params.queue,
       mode,
       printers,
-      ...(title === undefined ? {} : { title }),
-      ...(trustedComputers === undefined ? {} : { trustedComputers }),
-      ...(least === undefined ? {} : { leastStrength: least }),
-      ...(release === undefined ? {} : { release }),
-      ...(tell === undefined ? {} : { tell }),
-      ...(closed === undefined ? {} : { closed }),
+      ...defined({ title, trustedComputers, leastStrength: least, release, tell, closed }),
       ...(paused === undefined ? {} : pausing(paused, deps.accounting.ask({ name: "queue", queue: params.queue }))),
     };
     const outcome = await deps.accounting.propose({
@@ -32,7 +28,7 @@ export const queueHandlers: Handlers<typeof queueRoutes> = {
       by,
       queue,
       makeDefault,
-      ...(version === undefined ? {} : { version }),
+      ...defined({ version }),
     });
     return isRefusal(outcome) ? outcome : queueView(deps, outcome, (await deps.status()).ipp);
   },

@@ -91,14 +91,14 @@ export async function reportTable(
     return found
       ? shortened(statementOf(deps, parts, found), query.limit)
       : refuse("bad-input", { field: "user", detail: "too-short", n: 1 });
-  const asked = { from, to, ...(upTo === undefined ? {} : { upTo }) };
+  const asked = { from, to, ...defined({ upTo }) };
   const lateOf = (last: number): LateRowsQuery | undefined =>
     after === undefined ? undefined : { before: from, after, upTo: last, ...defined({ department: only.department }) };
   if (name === "transactions") {
     const { department, ...others } = only;
     const [field] = Object.keys(others);
     if (field !== undefined) return refuse("bad-input", { field });
-    const whose = { ...(found ? { users: [found.id] } : {}), ...(department === undefined ? {} : { department }) };
+    const whose = { ...(found ? { users: [found.id] } : {}), ...defined({ department }) };
     const result = await deps.books.transactions({ ...asked, ...whose });
     const late = lateOf(result.upTo);
     return transactionsTable(parts, result, late && (await deps.books.lateMovements(late)));
@@ -227,7 +227,7 @@ function shortened<T extends ReportTable | Refusal>(table: T, limit = Number.MAX
 async function printersOf({ accounting, books }: Deps) {
   const names = accounting.ask({ name: "printers" }).map(({ name }) => name);
   const last = await books.lastPrints(names);
-  return names.map((key) => ({ ...noSums, key, ...(last[key] === undefined ? {} : { last: last[key] }) }));
+  return names.map((key) => ({ ...noSums, key, ...defined({ last: last[key] }) }));
 }
 
 function statementOf(deps: Deps, parts: TableParts, user: User): ReportTable | Refusal {

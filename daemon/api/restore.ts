@@ -1,4 +1,5 @@
 // Restores from the console. The administrator confirms it twice: by the name of the box, and by their password.
+import { defined } from "../domain/defined.ts";
 import { isRefusal } from "../domain/refusal.ts";
 import type { restoreRoutes } from "./contract/restore.ts";
 import type { Handlers } from "./handler.ts";
@@ -7,8 +8,7 @@ export const restoreHandlers: Handlers<typeof restoreRoutes> = {
   "GET /api/v1/restore": async ({ restores }) => {
     const brought = await restores.brought();
     return {
-      ...(brought === undefined ? {} : { brought }),
-      ...(restores.failure === undefined ? {} : { failure: restores.failure }),
+      ...defined({ brought, failure: restores.failure }),
     };
   },
 

@@ -3,6 +3,7 @@ import { Readable } from "node:stream";
 import fastify, { type FastifyInstance, type FastifyReply, type FastifyRequest } from "fastify";
 import { ZodError } from "zod";
 import { shownWith } from "../accounting.ts";
+import { defined } from "../domain/defined.ts";
 import type { CommandId } from "../domain/ids.ts";
 import { isRefusal, refuse } from "../domain/refusal.ts";
 import { othersTurn } from "../runtime/turn.ts";
@@ -355,7 +356,7 @@ function accepted(
   if (issues.length > 0) return new ZodError(issues);
   const key = request.headers["idempotency-key"];
   const id = typeof key === "string" && idempotencyKey.test(key) ? (`http.${caller.by.name}.${key}` as CommandId) : undefined;
-  return { ...parsed, ...caller, ...(id === undefined ? {} : { id }) } as Call<Route> & { id?: CommandId };
+  return { ...parsed, ...caller, ...defined({ id }) } as Call<Route> & { id?: CommandId };
 }
 
 /** Styles of its own, and nothing else. */

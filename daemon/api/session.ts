@@ -1,4 +1,5 @@
 // Signs browsers in and out.
+import { defined } from "../domain/defined.ts";
 import type { Actor } from "../domain/ledger.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
 import { type BrowserSession, isOver, type User } from "../domain/user.ts";
@@ -18,7 +19,7 @@ export const sessionHandlers: Handlers<typeof sessionRoutes> = {
     const { login, password, code } = body;
     const user = await deps.signIn.byPassword(login, password, browser.address);
     if (isRefusal(user)) return user;
-    return openSession(deps, user, browser, { password, ...(code === undefined ? {} : { code }) });
+    return openSession(deps, user, browser, { password, ...defined({ code }) });
   },
 
   "POST /api/v1/session/entry": async (deps, { body, browser }) => {
@@ -90,9 +91,7 @@ export async function openSession(deps: Deps, user: User, browser: Browser, proo
   const outcome = isRefusal(there)
     ? there
     : await deps.accounting.propose(
-        there
-          ? { name: "see-session", by, hash: id }
-          : { name: "open-session", by, user: user.id, ...session, ...(signIn === undefined ? {} : { signIn }) },
+        there ? { name: "see-session", by, hash: id } : { name: "open-session", by, user: user.id, ...session, ...defined({ signIn }) },
       );
   if (isRefusal(outcome)) return outcome;
   browser.remember("session", token);
@@ -130,7 +129,7 @@ export const sessionView = (deps: Deps, user: User, session: string): SessionVie
     permissions: isMissing ? [] : permissionsOf(user),
     ...(isMissing ? { needsSecondFactor: true } : {}),
     ...(user.visit === undefined ? {} : { visit: true }),
-    ...(language === undefined ? {} : { language }),
+    ...defined({ language }),
     csrf: csrfOf(deps, session),
     currency: deps.currency,
     zone: deps.zone,

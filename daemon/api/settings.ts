@@ -1,5 +1,6 @@
 // Settings: shown in the reader's language, changed, and taken into effect by a restart.
 import { type Setting, usualSettings, writtenText } from "../../config/index.ts";
+import { defined } from "../domain/defined.ts";
 import type { NoticeEvent } from "../domain/message.ts";
 import { unit } from "../domain/money.ts";
 import type { Refusal } from "../domain/refusal.ts";
@@ -80,9 +81,9 @@ export function settingView(state: SettingState, language: Language): SettingVie
     value: valueText(language, entry.kind, text),
     secret,
     source,
-    ...(where === undefined ? {} : { where }),
+    ...defined({ where }),
     waits,
-    ...(changed === undefined ? {} : { changed }),
+    ...defined({ changed }),
   };
 }
 

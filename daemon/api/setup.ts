@@ -34,7 +34,7 @@ export const setupHandlers: Handlers<typeof setupRoutes> = {
       login,
       displayName: name,
       password: await deps.secrets.hashSecret(body.password),
-      ...(language === undefined ? {} : { language }),
+      ...defined({ language }),
     });
     if (isRefusal(user)) return user;
     await deps.setup.done();

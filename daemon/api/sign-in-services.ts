@@ -1,5 +1,6 @@
 // Services outside the box where people sign in: their settings, the way there, and the way back.
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
+import { defined } from "../domain/defined.ts";
 import type { ProviderName } from "../domain/ids.ts";
 import { isName } from "../domain/ids.ts";
 import type { IdentityProvider } from "../domain/identity-provider.ts";
@@ -41,7 +42,7 @@ export const signInServiceHandlers: Handlers<typeof signInServiceRoutes> = {
         ...{ kind, name: params.service, address: wanted.address },
         ...(secret === undefined ? {} : { secret: deps.secrets.seal(secret) }),
       },
-      ...(version === undefined ? {} : { version }),
+      ...defined({ version }),
     });
     return isRefusal(provider) ? provider : serviceView(provider, origin);
   },

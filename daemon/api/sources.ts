@@ -1,4 +1,5 @@
 // Sources of people, for the console and the command line.
+import { defined } from "../domain/defined.ts";
 import type { SourceName } from "../domain/ids.ts";
 import { isRefusal, refuse } from "../domain/refusal.ts";
 import type { Source, SourceRun } from "../domain/source.ts";
@@ -38,7 +39,7 @@ export const sourceHandlers: Handlers<typeof sourceRoutes> = {
         by,
         source: { name: params.source, kind, ...rest, ...(options ? { options } : {}), ...sealed(deps, password) },
       },
-      ...(version === undefined ? {} : { version }),
+      ...defined({ version }),
     });
     return isRefusal(set) ? set : sourceView(deps, set, language);
   },
@@ -110,7 +111,7 @@ function sourceView(deps: Deps, source: Source, language: Language): SourceView 
   const list = kind === "list" ? listOptions.safeParse(options).data : undefined;
   return {
     ...{ name, kind, order, domains: [...domains], paused, password: secret !== undefined, version },
-    ...(title === undefined ? {} : { title }),
+    ...defined({ title }),
     ...(directory ? { directory } : {}),
     ...(list ? { list } : {}),
     ...(run ? { run: runView(deps, run, language) } : {}),
@@ -123,11 +124,11 @@ function runView(deps: Deps, run: SourceRun, language: Language): NonNullable<So
   const code = codeOf(problem);
   return {
     ...{ run: run.run, full: run.full, startedAt: run.startedAt },
-    ...(endedAt === undefined ? {} : { endedAt }),
+    ...defined({ endedAt }),
     ...(progress ? { progress } : {}),
     ...(counts ? { counts: { ...counts } } : {}),
-    ...(code ? { problem: problemView(language, { problem: code, ...(run.detail === undefined ? {} : { detail: run.detail }) }) } : {}),
-    ...(awaits === undefined ? {} : { awaits }),
+    ...(code ? { problem: problemView(language, { problem: code, ...defined({ detail: run.detail }) }) } : {}),
+    ...defined({ awaits }),
   };
 }
 
@@ -154,9 +155,7 @@ function triedPerson(language: Language, { person, problems }: CheckedPerson) {
   const { name = "", email, department, site, groups = [], activities = [] } = fields;
   return {
     ...{ id, login, name, groups: [...groups], activities: [...activities], cards: [...cards], disabled },
-    ...(email === undefined ? {} : { email }),
-    ...(department === undefined ? {} : { department }),
-    ...(site === undefined ? {} : { site }),
+    ...defined({ email, department, site }),
     problems: told(language, problems).map(({ why }) => why),
   };
 }

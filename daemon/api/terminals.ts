@@ -1,4 +1,5 @@
 // Terminals: their places, their screens, and simulated cards and keys.
+import { defined } from "../domain/defined.ts";
 import type { TerminalName } from "../domain/ids.ts";
 import type { Terminal } from "../domain/printing.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
@@ -55,10 +56,7 @@ const terminalView = (deps: Deps, { name, printers, version = 1 }: Terminal, lan
     kind,
     state,
     ...(state === "ready" ? {} : { sentence: deviceSentence({ name: device, kind, state, ...rest }, language) }),
-    ...(profile === undefined ? {} : { profile }),
-    ...(changedAt === undefined ? {} : { changedAt }),
-    ...(heardAt === undefined ? {} : { heardAt }),
-    ...(droppedAt === undefined ? {} : { droppedAt }),
+    ...defined({ profile, changedAt, heardAt, droppedAt }),
   })),
 });
 

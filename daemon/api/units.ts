@@ -1,4 +1,5 @@
 // Sites, groups, departments and activities: one set of handlers for the four.
+import { defined } from "../domain/defined.ts";
 import type { BoxId, SourceName } from "../domain/ids.ts";
 import { plain } from "../domain/plain.ts";
 import { displayName } from "../domain/printing.ts";
@@ -43,7 +44,7 @@ const handlersOf = (kind: UnitKind) => ({
     const unit = {
       ...{ kind, name: params.name, ...rest },
       ...(manager === undefined ? {} : { manager: manager as NonNullable<Unit["manager"]> }),
-      ...(zone === undefined ? {} : { zone }),
+      ...defined({ zone }),
       ...(boxes === undefined ? {} : { boxes: boxes as BoxId[] }),
     };
     const seen = version === undefined ? {} : { version };
@@ -131,11 +132,9 @@ function unitView({ accounting }: Deps, { unit, members }: Found): UnitView {
   const manager = unit.manager === undefined ? undefined : accounting.ask({ name: "user", id: unit.manager });
   return {
     ...{ kind, name, closed, members, version },
-    ...(title === undefined ? {} : { title }),
-    ...(comment === undefined ? {} : { comment }),
+    ...defined({ title, comment }),
     ...(manager ? { manager: { login: manager.login, name: manager.name } } : {}),
-    ...(source === undefined ? {} : { source }),
-    ...(zone === undefined ? {} : { zone }),
+    ...defined({ source, zone }),
     ...(boxes === undefined ? {} : { boxes: [...boxes] }),
   };
 }

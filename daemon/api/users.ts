@@ -1,4 +1,5 @@
 // Users: adding, changing, closing; their credentials; their credit.
+import { defined } from "../domain/defined.ts";
 import type { UserId } from "../domain/ids.ts";
 import type { Actor } from "../domain/ledger.ts";
 import { loginOf } from "../domain/login.ts";
@@ -50,7 +51,7 @@ export const userHandlers: Handlers<typeof userRoutes> = {
     withUser(deps, params.login, async (user) => {
       const { version, ...fields } = body;
       const seen = version === undefined ? {} : { version };
-      const change = { ...fields, ...(fields.email === undefined ? {} : { enteredEmail: fields.email }) };
+      const change = { ...fields, ...defined({ enteredEmail: fields.email }) };
       return viewed(deps, await deps.accounting.propose({ name: "change-user", by, user: user.id, change, ...seen }));
     }),
 
@@ -205,15 +206,12 @@ function profileView({ accounting }: Deps, user: User): Partial<UserView> {
     return source ? [{ name, title: source.title ?? name, fields: [...fields] }] : [];
   };
   return {
-    ...(comment === undefined ? {} : { comment }),
-    ...(homeFolder === undefined ? {} : { homeFolder }),
+    ...defined({ comment, homeFolder }),
     ...(logins === undefined ? {} : { logins: [...logins] }),
     ...(activities === undefined ? {} : { activities: [...activities] }),
-    ...(asksActivity === undefined ? {} : { asksActivity }),
-    ...(site === undefined ? {} : { site }),
+    ...defined({ asksActivity, site }),
     ...(kind === "guest" ? { guest: true as const } : {}),
-    ...(endsAt === undefined ? {} : { endsAt }),
-    ...(leavingSince === undefined ? {} : { leavingSince }),
+    ...defined({ endsAt, leavingSince }),
     ...(sources === undefined ? {} : { sources: sources.flatMap(sourceOf) }),
   };
 }
@@ -230,10 +228,9 @@ export function userView(deps: Deps, user: User): UserView {
     moreTime: user.moreTime ?? false,
     roles: [...(user.roles ?? [])],
     groups: [...(user.groups ?? [])],
-    ...(user.department === undefined ? {} : { department: user.department }),
-    ...(user.site === undefined ? {} : { site: user.site }),
+    ...defined({ department: user.department, site: user.site }),
     ...(user.scope === undefined ? {} : { scope: scopeView(user.scope) }),
-    ...(user.email === undefined ? {} : { email: user.email }),
+    ...defined({ email: user.email }),
     ...profileView(deps, user),
     cards: user.cards.length,
     code: user.code !== undefined,

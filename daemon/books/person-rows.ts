@@ -1,4 +1,5 @@
 // Finds every row about one person: their jobs, refused attempts and money, and acts of administrators on them.
+import { defined } from "../domain/defined.ts";
 import { madeAt, type UserId, userAccount } from "../domain/ids.ts";
 import type { Row } from "../domain/ledger.ts";
 import type { BooksFile } from "./books.ts";
@@ -60,5 +61,5 @@ export function clearRows(books: BooksFile): ClearRows {
     else low = middle;
   }
   const last = low === 0 ? undefined : Number(books.guard(() => at.get(low))?.["at"]);
-  return { rows: low, ...(last === undefined ? {} : { last }) };
+  return { rows: low, ...defined({ last }) };
 }

@@ -14,6 +14,7 @@ import {
 } from "../../cluster/index.ts";
 import type { Config } from "../../config/index.ts";
 import type { BoxRecord } from "../domain/box.ts";
+import { defined } from "../domain/defined.ts";
 import type { Clock } from "../runtime/clock.ts";
 import { Fault } from "../runtime/faults.ts";
 import type { Log } from "../runtime/log.ts";
@@ -193,7 +194,7 @@ function neighboursOf({ parts, peers, replica, executor, own, voter }: ClusterPa
     const { undrained, halt } = own.status();
     const now = { revision: replica.revision, undrained, halt, executor: executor() === place.node, at: clock.now() };
     const [store, reads] = [voter?.file.size(), voter?.oldestRead()];
-    const kept = { ...(store ? { store } : {}), ...(reads === undefined ? {} : { reads }) };
+    const kept = { ...(store ? { store } : {}), ...defined({ reads }) };
     return { body: { ...now, version, former: former(), mayStandIn: own.mayStandIn, ...kept } satisfies Health };
   });
   return new Neighbours({
@@ -223,8 +224,7 @@ function linkOf(replica: Replica, executor: () => string | undefined, clock: Clo
     const decides = executor();
     return {
       revision: replica.revision,
-      ...(since === undefined ? {} : { cutOffSince: since }),
-      ...(decides === undefined ? {} : { executor: decides }),
+      ...defined({ cutOffSince: since, executor: decides }),
     };
   };
 }

@@ -4,6 +4,7 @@ import { type Peers, type Replica, type StateStore, StoreUnavailable } from "../
 import type { BoxAccounting } from "../accounting.ts";
 import type { Books, Outbox } from "../books/index.ts";
 import type { CopyPosition } from "../books/books.ts";
+import { defined } from "../domain/defined.ts";
 import type { Row } from "../domain/ledger.ts";
 import type { Clock } from "../runtime/clock.ts";
 import { Fault } from "../runtime/faults.ts";
@@ -224,7 +225,7 @@ export class LedgerReplication {
     const position = books.file.kept() ?? { incarnation: "", revision: 0 };
     const { rows } = books;
     const hash = books.hashOf(after);
-    const head: Head = { ...position, rows, ...(hash === undefined ? {} : { hash }) };
+    const head: Head = { ...position, rows, ...defined({ hash }) };
     yield `${JSON.stringify(head)}\n`;
     let given = after;
     for (const row of books.rowsAfter(after)) {

@@ -18,6 +18,7 @@ import {
 import type { Config } from "../../config/index.ts";
 import type { Accounting } from "../accounting.ts";
 import { type BoxRecord, type BoxRole, joinTokenMs } from "../domain/box.ts";
+import { defined } from "../domain/defined.ts";
 import type { BoxId } from "../domain/ids.ts";
 import type { Actor } from "../domain/ledger.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
@@ -225,7 +226,7 @@ const asObserver = ({ etcd: _etcd, ...place }: StoredRole, over?: string): Store
   ...place,
   role: "observer",
   step: "observe",
-  ...(over === undefined ? {} : { incarnation: over }),
+  ...defined({ incarnation: over }),
 });
 
 /** Another one: who goes cannot say it to itself. */

@@ -2,6 +2,7 @@
 // session itself. Other boxes do not believe a session that the observer opened alone, since whoever has that box could open any.
 import { AmbiguousOutcome, type Peers, readJson, StoreUnavailable } from "../../cluster/index.ts";
 import type { Accounting } from "../accounting.ts";
+import { defined } from "../domain/defined.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
 import type { ProviderSignIn, ReceivedAnswer } from "../people/providers/provider-sign-in.ts";
 import type { SecondFactors } from "../people/second-factor.ts";
@@ -51,7 +52,7 @@ export function serveSignIn(peers: Pick<Peers, "serve">, parts: RemoteSignInPart
     const refused = await secondFactors.check(user, code);
     if (refused) return { body: refused };
     const by = { kind: "user", name: user.login } as const;
-    const opened = { hash, address, agent, ...(oldest === undefined ? {} : { oldest }), ...proof };
+    const opened = { hash, address, agent, ...defined({ oldest }), ...proof };
     return { body: await accounting.propose({ name: "open-session", by, user: user.id, ...opened }) };
   });
   peers.serve(answerPath, async ({ body }) => {

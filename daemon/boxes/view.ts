@@ -37,9 +37,9 @@ export function clusterView(told: ClusterViewParts): ClusterView {
   return {
     role,
     linked: link.cutOffSince === undefined,
-    ...(link.cutOffSince === undefined ? {} : { cutOffSince: link.cutOffSince }),
+    ...defined({ cutOffSince: link.cutOffSince }),
     level,
-    ...(upgrade === undefined ? {} : { upgrade }),
+    ...defined({ upgrade }),
     mayFail: voters === 0 ? 0 : Math.floor((voters - 1) / 2),
     sentence: sentenceOf(told, members, voters),
     exposure: exposureOf(told, members),
@@ -104,19 +104,16 @@ function boxView(told: ClusterViewParts, box: BoxRecord, late: boolean): Cluster
     executor: box.id === executor,
     state: box.removed ? "removed" : isHere || last?.silent === false ? "reached" : "silent",
     addresses: [...(box.addresses ?? [])],
-    ...(known === undefined ? {} : { version: known }),
+    ...defined({ version: known }),
     late,
     ...(box.passedOver ? { passedOver: box.passedOver.at } : {}),
     ...(box.overdraft ? { overdraft: box.overdraft } : {}),
     ...held(box.id),
-    ...(storage === undefined ? {} : { storage }),
-    ...(last?.at === undefined ? {} : { seenAt: last.at }),
+    ...defined({ storage, seenAt: last?.at }),
     ...(halt === undefined || box.removed ? {} : { halt }),
-    ...(box.joinedAt === undefined ? {} : { joinedAt: box.joinedAt }),
+    ...defined({ joinedAt: box.joinedAt }),
     // A removed box has no revision any more.
-    ...(box.removed
-      ? { removed: box.removed }
-      : { ...(behind === undefined ? {} : { behind }), ...(undrained === undefined ? {} : { undrained }) }),
+    ...(box.removed ? { removed: box.removed } : { ...defined({ behind, undrained }) }),
   };
   const standIn = told.boxes.find(({ id }) => id === box.standIn)?.name;
   const sentence = box.awaited ? say(told.language, "cluster.box.awaited") : sentenceOfBox(told, view);

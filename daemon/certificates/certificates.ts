@@ -2,6 +2,7 @@
 // for. Both are exchanged under running listeners.
 import { X509Certificate } from "node:crypto";
 import { createSecureContext, type SecureContext, type Server } from "node:tls";
+import { defined } from "../domain/defined.ts";
 import type { BoxId } from "../domain/ids.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
 import type { Clock } from "../runtime/clock.ts";
@@ -184,7 +185,7 @@ export class Certificates {
     // A secret is not shown, so it is not asked for again.
     const hmac = settings.hmac ?? (isSame ? before.settings.hmac : undefined);
     const root = settings.root ?? (isSame ? before.settings.root : undefined);
-    const whole = { ...settings, ...(hmac === undefined ? {} : { hmac }), ...(root === undefined ? {} : { root }) };
+    const whole = { ...settings, ...defined({ hmac, root }) };
     await this.#choose({
       ...this.#chosen,
       acme: { settings: whole, accountKey: isSame ? before.accountKey : newAccountKey(), failures: 0 },

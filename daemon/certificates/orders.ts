@@ -1,4 +1,5 @@
 // Orders certificates at an ACME server: when, with what result, and how long to wait after a failure.
+import { defined } from "../domain/defined.ts";
 import { isRefusal } from "../domain/refusal.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Log } from "../runtime/log.ts";
@@ -53,7 +54,7 @@ export class Orders {
       root: root !== undefined,
       failures,
       nextAt: this.#nextAt(account),
-      ...(this.#step === undefined ? {} : { step: this.#step }),
+      ...defined({ step: this.#step }),
       ...(problem && this.#step === undefined ? { problem } : {}),
     };
   }

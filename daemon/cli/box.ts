@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import type { StatusView } from "../api/contract/box.ts";
+import { defined } from "../domain/defined.ts";
 import { isRefusal } from "../domain/refusal.ts";
 import { Fault, isFault } from "../runtime/faults.ts";
 import { formatBytes } from "../words/format.ts";
@@ -64,7 +65,7 @@ async function restore(context: Context, file: string, authority: string | undef
   await mustBeStopped(context);
   const restored = await context.io.restore(file, context.data, {
     passphrase: () => firstLineOfInput(context, say(context.language, "cli.passphrase-of", { file })).catch(() => undefined),
-    ...(authority === undefined ? {} : { authority }),
+    ...defined({ authority }),
   });
   if (isRefusal(restored)) {
     const detail = sentence(context.language, restored, "");

@@ -6,6 +6,7 @@ import { createInterface } from "node:readline";
 import { pipeline } from "node:stream/promises";
 import type { Contract, RouteName } from "../api/contract/index.ts";
 import type { ClientInput, ClientAnswer } from "../api/contract/route.ts";
+import { defined } from "../domain/defined.ts";
 import type { Clock } from "../runtime/clock.ts";
 import { Fault } from "../runtime/faults.ts";
 import type { Language } from "../words/index.ts";
@@ -149,7 +150,7 @@ export class Client {
       "accept-language": this.#language,
       ...("token" in target ? { authorization: `Bearer ${target.token}` } : {}),
       ...(body === undefined ? {} : { "content-type": type, "content-length": String(Buffer.byteLength(body)) }),
-      ...(asked.once === undefined ? {} : { "idempotency-key": asked.once }),
+      ...defined({ "idempotency-key": asked.once }),
     };
     const secure = url.protocol === "https:" ? await this.#connection(url, target) : undefined;
     if (secure) url.protocol = "http:";

@@ -1,4 +1,5 @@
 // Commands `guest`: accounts with an end, and the code to hand over.
+import { defined } from "../domain/defined.ts";
 import { type Language, say } from "../words/index.ts";
 import type { Cli, RunCommand } from "./context.ts";
 import { amountOf } from "./money.ts";
@@ -20,7 +21,7 @@ export const guestCommands = (cli: Cli, run: RunCommand, language: Language): Cl
           const value = await context.client.call("POST /api/v1/guests", {
             body: {
               endsAt: untilOf(context, until),
-              ...(name === undefined ? {} : { name }),
+              ...defined({ name }),
               ...(credit === undefined ? {} : { credit: amountOf(context, credit) }),
             },
           });

@@ -1,6 +1,7 @@
 // Command `import`: users from a list, as a spreadsheet saves it; the last lists, and one of them taken back.
 import { readFile } from "node:fs/promises";
 import { type Span, spans } from "../domain/calendar.ts";
+import { defined } from "../domain/defined.ts";
 import { type AccountUnit, accountUnits } from "../people/import/shared-accounts.ts";
 import { type Language, say } from "../words/index.ts";
 import { type Cli, type Context, type Output, type RunCommand, Usage } from "./context.ts";
@@ -27,11 +28,8 @@ export const importCommand = (cli: Cli, run: RunCommand, language: Language): Cl
     run((context, { file, columns, from, accounts: kind, period: span, "dry-run": dryRun = false, undo, login }) => {
       if (file !== undefined && undo !== undefined) throw new Usage(say(language, "cli.usage.import"));
       if (undo !== undefined) return takeBack(context, undo, login);
-      if (file !== undefined && kind !== undefined)
-        return importAccounts(context, file, { dryRun, kind, span, ...(columns === undefined ? {} : { columns }) });
-      return file === undefined
-        ? past(context)
-        : importList(context, file, { dryRun, ...(columns === undefined ? {} : { columns }), ...(from === undefined ? {} : { from }) });
+      if (file !== undefined && kind !== undefined) return importAccounts(context, file, { dryRun, kind, span, ...defined({ columns }) });
+      return file === undefined ? past(context) : importList(context, file, { dryRun, ...defined({ columns, from }) });
     }),
   );
 

@@ -1,6 +1,7 @@
 // Commands `api-key`, `webhook`, `job-field` and `approval`: what other programs may do and hear, and what a second administrator decides.
 import type { WebhookView } from "../api/contract/webhooks.ts";
 import { keyScopes } from "../domain/api-key.ts";
+import { defined } from "../domain/defined.ts";
 import { money } from "../domain/money.ts";
 import { webhookTopics } from "../domain/webhook.ts";
 import { type Language, say } from "../words/index.ts";
@@ -140,8 +141,7 @@ const fieldCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
         const before = fields.find((each) => each.name === field) ?? { name: field, title: field, required: false };
         const after = {
           ...before,
-          ...(title === undefined ? {} : { title }),
-          ...(required === undefined ? {} : { required }),
+          ...defined({ title, required }),
           ...(choices === undefined ? {} : { choices: listed(choices) }),
         };
         const isNew = fields.every((each) => each.name !== field);

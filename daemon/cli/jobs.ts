@@ -40,8 +40,7 @@ export const jobCommands = (cli: Cli, run: RunCommand, language: Language): Cli 
               ...(unclaimed ? { unclaimed } : {}),
               ...(ended ? { ended } : {}),
               ...(review ? { review } : {}),
-              ...(user === undefined ? {} : { user }),
-              ...(state === undefined ? {} : { state }),
+              ...defined({ user, state }),
               ...narrowing(context, { printer, day }),
             },
           });

@@ -1,4 +1,5 @@
 // Command `order`: quotes, prints and hands over the orders of the print room.
+import { defined } from "../domain/defined.ts";
 import type { OrderState } from "../domain/order.ts";
 import { type Language, say } from "../words/index.ts";
 import { type Cli, type Context, type RunCommand, Usage } from "./context.ts";
@@ -38,7 +39,7 @@ const orderVerbs = (order: Cli, run: RunCommand, language: Language): Cli =>
       run(async (context, { order: id, price, answer }) => {
         const body = {
           ...(price === undefined ? {} : { price: amountOf(context, price) }),
-          ...(answer === undefined ? {} : { answer }),
+          ...defined({ answer }),
         };
         const value = await context.client.call("PUT /api/v1/orders/{order}/quote", { params: { order: id }, body });
         return { value, lines: [nowOf(context, value)] };

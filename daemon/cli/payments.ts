@@ -1,5 +1,6 @@
 // Commands `payment`, `refund`, `payout` and `transfer`: payments on the web, and money that is given back.
 import { readFile } from "node:fs/promises";
+import { defined } from "../domain/defined.ts";
 import { type Language, say } from "../words/index.ts";
 import { type Cli, type Context, type RunCommand, Usage } from "./context.ts";
 import { amountOf } from "./money.ts";
@@ -108,10 +109,9 @@ const contractVerbs = (payment: Cli, run: RunCommand, language: Language): Cli =
           params: { contract },
           body: {
             fields,
-            ...(provider === undefined ? {} : { provider }),
+            ...defined({ provider }),
             ...(amounts === undefined ? {} : { amounts: amounts.map((amount) => amountOf(context, amount)) }),
-            ...(site === undefined ? {} : { site }),
-            ...(on === undefined ? {} : { offered: on }),
+            ...defined({ site, offered: on }),
           },
         });
         return { value, lines: [say(context.language, "cli.payment-set", { name: contract })] };

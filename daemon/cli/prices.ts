@@ -1,6 +1,7 @@
 // Commands `price`.
 import { readFile } from "node:fs/promises";
 import type { PriceView } from "../api/contract/printing.ts";
+import { defined } from "../domain/defined.ts";
 import { type Language, say } from "../words/index.ts";
 import { formatPercent } from "../words/format.ts";
 import { locales } from "../words/say.ts";
@@ -47,7 +48,7 @@ const priceVerbs = (price: Cli, run: RunCommand, language: Language): Cli =>
             ...(copier === undefined ? {} : { copier: copierPricesOf(context, copier) }),
             ...(groups === undefined ? {} : { groups: sharesOf(context, groups) }),
             ...(vat === undefined ? {} : { vat: permilleOf(context, vat) }),
-            ...(from === undefined ? {} : { from }),
+            ...defined({ from }),
             sizes,
           },
         });
@@ -102,9 +103,7 @@ const priceVerbs = (price: Cli, run: RunCommand, language: Language): Cli =>
           .positional("file", { type: "string", demandOption: true, describe: say(language, "cli.option.list") })
           .option("columns", { type: "string", requiresArg: true, describe: say(language, "cli.option.columns") })
           .option("dry-run", { type: "boolean", default: false, describe: say(language, "cli.option.dry-run") }),
-      run((context, { file, columns, "dry-run": dryRun }) =>
-        importPrices(context, file, { dryRun, ...(columns === undefined ? {} : { columns }) }),
-      ),
+      run((context, { file, columns, "dry-run": dryRun }) => importPrices(context, file, { dryRun, ...defined({ columns }) })),
     )
     .demandCommand(1, say(language, "cli.usage.verb"));
 

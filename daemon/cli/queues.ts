@@ -1,5 +1,6 @@
 // Commands `queue`.
 import type { QueueView } from "../api/contract/printing.ts";
+import { defined } from "../domain/defined.ts";
 import { type Language, say } from "../words/index.ts";
 import { type Cli, type Context, type RunCommand, Usage } from "./context.ts";
 import { listed } from "./input.ts";
@@ -52,11 +53,9 @@ const queueVerbs = (queue: Cli, run: RunCommand, language: Language): Cli =>
           body: {
             ...modeOf(context, args),
             makeDefault: args.default ?? false,
-            ...(title === undefined ? {} : { title }),
+            ...defined({ title }),
             ...(trust === undefined ? {} : { trustedComputers: listed(trust) }),
-            ...(least === undefined ? {} : { least }),
-            ...(release === undefined ? {} : { release }),
-            ...(tell === undefined ? {} : { tell }),
+            ...defined({ least, release, tell }),
           },
         });
         return { value: view, lines: [say(context.language, "cli.queue-added", { uri: view.uri })] };

@@ -1,4 +1,5 @@
 // Command `school-year`: new classes, leavers, credit and pages from one list.
+import { defined } from "../domain/defined.ts";
 import { money } from "../domain/money.ts";
 import { type Language, say } from "../words/index.ts";
 import type { Cli, Context, RunCommand } from "./context.ts";
@@ -26,9 +27,9 @@ export const schoolYearCommand = (cli: Cli, run: RunCommand, language: Language)
         group,
         ...(leave === undefined ? {} : { leave: untilOf(context, leave) }),
         ...(credit === undefined ? {} : { amount: amountOf(context, credit) }),
-        ...(until === undefined ? {} : { until }),
+        ...defined({ until }),
         ...(pages === undefined ? {} : { pages: Number(pages) }),
-        ...(columns === undefined ? {} : { columns }),
+        ...defined({ columns }),
       };
       const { client } = context;
       const asked = { document: await documentIn(context, file), query };

@@ -1,5 +1,6 @@
 // Commands `sign-in` and `second-factor`: services where people sign in, and two-step sign-in.
 import { readFile } from "node:fs/promises";
+import { defined } from "../domain/defined.ts";
 import { type Language, say } from "../words/index.ts";
 import type { Cli, RunCommand } from "./context.ts";
 import { firstLineOfInput } from "./input.ts";
@@ -38,8 +39,7 @@ const serviceVerbs = (signIn: Cli, run: RunCommand, language: Language): Cli =>
             ...Object.fromEntries(Object.entries(text).filter(([, typed]) => typed !== undefined)),
             ...(kind === undefined ? {} : { kind: kind as "cas" }),
             ...(finds === undefined ? {} : { finds: finds as "login" }),
-            ...(adds === undefined ? {} : { addsPeople: adds }),
-            ...(on === undefined ? {} : { offered: on }),
+            ...defined({ addsPeople: adds, offered: on }),
             ...(given.metadata === undefined ? {} : { metadata: await readFile(given.metadata, "utf8") }),
             ...(given["secret-stdin"] ? { secret: await firstLineOfInput(context, say(context.language, "services.secret")) } : {}),
           },

@@ -1,6 +1,7 @@
 // Commands `sources`, also called `directory`: where people come from.
 import { readFile } from "node:fs/promises";
 import type { SourceView } from "../api/contract/sources.ts";
+import { defined } from "../domain/defined.ts";
 import { type Language, say } from "../words/index.ts";
 import { type Cli, type Context, type Output, type RunCommand, Usage } from "./context.ts";
 import { table } from "./table.ts";
@@ -103,10 +104,9 @@ async function addDirectory(context: Context, args: DirectoryArguments): Promise
   const password = passwordFile === undefined ? undefined : (await fileBytes(context, passwordFile)).toString().replace(/\r?\n$/, "");
   const directory = {
     ...{ address: url, base, preset: presets[preset] },
-    ...(bind === undefined ? {} : { account: bind }),
-    ...(filter === undefined ? {} : { filter }),
+    ...defined({ account: bind, filter }),
     ...(authority === undefined ? {} : { authority: (await fileBytes(context, authority)).toString() }),
-    schedule: { ...(at === undefined ? {} : { at }), ...(every === undefined ? {} : { everyHours: Number(every) }) },
+    schedule: { ...defined({ at }), ...(every === undefined ? {} : { everyHours: Number(every) }) },
   };
   const secret = password === undefined ? {} : { password };
   const tried = await client.call("POST /api/v1/sources/trial", { body: { directory, ...secret } });

@@ -1,6 +1,7 @@
 // Commands `till`: the cash desk.
 import type { Argv } from "yargs";
 import type { TillLineView, TillView } from "../api/contract/cash-desk.ts";
+import { defined } from "../domain/defined.ts";
 import type { TillName } from "../domain/ids.ts";
 import { type Money, money } from "../domain/money.ts";
 import { payForms } from "../domain/till.ts";
@@ -55,10 +56,10 @@ function settings(till: Cli, run: RunCommand, language: Language): Cli {
           .option("pays-out", { type: "boolean", describe: say(language, "cli.option.till-pays-out") }),
       run(async (context, { name, title, most, "most-a-day": mostADay, "pays-out": paysOut }) => {
         const body = {
-          ...(title === undefined ? {} : { title }),
+          ...defined({ title }),
           ...(most === undefined ? {} : { mostHeld: amountOf(context, most) }),
           ...(mostADay === undefined ? {} : { mostADay: amountOf(context, mostADay) }),
-          ...(paysOut === undefined ? {} : { paysOut }),
+          ...defined({ paysOut }),
         };
         const value = await context.client.call("PUT /api/v1/tills/{till}", { params: params(name), body });
         return { value, lines: [say(context.language, "cli.till.set", { name })] };
@@ -173,7 +174,7 @@ function payments(till: Cli, run: RunCommand, language: Language): Cli {
       run(async (context, { name, receipt, reason }) => {
         const { receipts } = await tillNamed(context, name);
         const payment = receipts.find((one) => one.receipt === receipt)?.id ?? receipt;
-        const body = { payment, ...(reason === undefined ? {} : { reason }) };
+        const body = { payment, ...defined({ reason }) };
         const value = await context.client.call("POST /api/v1/tills/{till}/reversals", { params: params(name), body });
         return {
           value,

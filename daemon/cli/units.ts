@@ -1,6 +1,7 @@
 // Commands `group`, `department`, `activity` and `site`: the four have the same verbs.
 import type { UnitDetails, UnitView } from "../api/contract/units.ts";
 import type { UserView } from "../api/contract/users.ts";
+import { defined } from "../domain/defined.ts";
 import type { UnitKind } from "../domain/unit.ts";
 import { type Language, say } from "../words/index.ts";
 import type { Cli, Context, Output, RunCommand } from "./context.ts";
@@ -56,11 +57,7 @@ const unitVerbs = (unit: Cli, run: RunCommand, { kind, language }: { readonly ki
         const saved = await context.client.call(`PUT /api/v1/${nouns[kind]}/{name}` as "PUT /api/v1/sites/{name}", {
           params: { name },
           body: {
-            ...(title === undefined ? {} : { title }),
-            ...(comment === undefined ? {} : { comment }),
-            ...(manager === undefined ? {} : { manager }),
-            ...(closed === undefined ? {} : { closed }),
-            ...(zone === undefined ? {} : { zone }),
+            ...defined({ title, comment, manager, closed, zone }),
           },
         });
         return { value: saved, lines: [say(context.language, "cli.unit.set", { name })] };

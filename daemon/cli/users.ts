@@ -1,4 +1,5 @@
 // Commands `user`.
+import { defined } from "../domain/defined.ts";
 import type { Argv } from "yargs";
 import type { TimelineEntry } from "../api/contract/timeline.ts";
 import type { UserView } from "../api/contract/users.ts";
@@ -60,13 +61,11 @@ const userVerbs = (user: Cli, run: RunCommand, language: Language): Cli =>
           body: {
             ...profileOf(context, args),
             ...(logins === undefined ? {} : { logins: listed(logins) }),
-            ...(release === undefined ? {} : { release }),
-            ...(hideTitles === undefined ? {} : { titlesHidden: hideTitles }),
-            ...(moreTime === undefined ? {} : { moreTime }),
+            ...defined({ release, titlesHidden: hideTitles, moreTime }),
             ...(administrator === undefined ? {} : { roles: administrator ? ["administrator" as const] : [] }),
             ...givenRoles(context, args),
             ...(args.overdraft === undefined ? {} : { overdraft: amountOf(context, args.overdraft) }),
-            ...(limited === undefined ? {} : { limited }),
+            ...defined({ limited }),
           },
         });
         return person(context, "cli.user-changed", changed);
@@ -88,7 +87,7 @@ const userVerbs = (user: Cli, run: RunCommand, language: Language): Cli =>
       run(async (context, { login: who, state, ...narrow }) => {
         const found = await context.client.call("GET /api/v1/users/{login}/timeline", {
           params: { login: who },
-          query: { ...narrowing(context, narrow), ...(state === undefined ? {} : { state }) },
+          query: { ...narrowing(context, narrow), ...defined({ state }) },
         });
         return { value: found, lines: told(context, found.entries) };
       }),
@@ -113,12 +112,14 @@ const userVerbs = (user: Cli, run: RunCommand, language: Language): Cli =>
               limit: pageOfUsers,
               ...(args.closed ? { closed: true } : {}),
               ...(args.guests ? { guests: true } : {}),
-              ...defined("group", args.group),
-              ...defined("department", args.department),
-              ...defined("activity", args.activity),
-              ...defined("site", args.site),
-              ...(after === undefined ? {} : { after }),
-              ...(args.search === undefined ? {} : { search: args.search }),
+              ...defined({
+                group: args.group,
+                department: args.department,
+                activity: args.activity,
+                site: args.site,
+                after,
+                search: args.search,
+              }),
             },
           });
           users.push(...page.users);
@@ -206,20 +207,19 @@ type TextOption = "name" | "department" | "groups" | "email" | "comment" | "acti
 
 /** An empty text takes a field away; `--until ""`: no end. */
 const profileOf = (context: Context, args: ProfileOptions) => ({
-  ...defined("name", args.name),
-  ...defined("department", args.department),
-  ...defined("email", args.email),
-  ...defined("comment", args.comment),
-  ...defined("site", args.site),
-  ...defined("homeFolder", args["home-folder"]),
-  ...defined("asksActivity", args["asks-activity"]),
-  ...defined("groups", args.groups === undefined ? undefined : listed(args.groups)),
-  ...defined("activities", args.activities === undefined ? undefined : listed(args.activities)),
-  ...defined("endsAt", args.until === undefined ? undefined : args.until === "" ? 0 : untilOf(context, args.until)),
+  ...defined({
+    name: args.name,
+    department: args.department,
+    email: args.email,
+    comment: args.comment,
+    site: args.site,
+    homeFolder: args["home-folder"],
+    asksActivity: args["asks-activity"],
+  }),
+  ...defined({ groups: args.groups === undefined ? undefined : listed(args.groups) }),
+  ...defined({ activities: args.activities === undefined ? undefined : listed(args.activities) }),
+  ...defined({ endsAt: args.until === undefined ? undefined : args.until === "" ? 0 : untilOf(context, args.until) }),
 });
-
-const defined = <K extends string, V>(key: K, value: V | undefined): { readonly [N in K]?: V } =>
-  (value === undefined ? {} : { [key]: value }) as never;
 
 interface TypedRoles {
   readonly roles?: string | undefined;

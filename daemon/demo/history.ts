@@ -1,4 +1,5 @@
 // Lives the school's year: users enrolled, credit paid in, and every job accepted, reserved and settled as a box does it.
+import { defined } from "../domain/defined.ts";
 import { impressionsInCopy, type PackedFacts, plainTicket, type Ticket } from "../domain/document.ts";
 import {
   type CommandId,
@@ -275,7 +276,7 @@ class DemoSchool {
       createdAt: Math.floor(at),
       heldByClient: false,
       source: ways[this.#number % ways.length] ?? "ipp",
-      ...(activity === undefined ? {} : { activity }),
+      ...defined({ activity }),
     };
     return { job: job.id, accepted: past.must(at, { name: "accept-job", by: { kind: "box", name: past.box }, job }) };
   }

@@ -1,4 +1,5 @@
 // A job, from acceptance to its end. States are IPP's, verbatim (RFC 8011 §5.3.7).
+import { defined } from "./defined.ts";
 import type { DocumentFormat, PackedFacts, Ticket } from "./document.ts";
 import type { Actor } from "./actor.ts";
 import type { BoxId, JobId, OrderId, PrinterName, QueueName, ReservationId, UserId } from "./ids.ts";
@@ -116,13 +117,11 @@ type CarriedFields = Pick<Job, "activity" | "fields" | "pin" | "confidential" | 
 
 /** Fields that go with a document when another job is made of it. */
 export const alongWith = ({ activity, fields, pin, confidential, coverSheet, holdUntil, source }: CarriedFields): CarriedFields => ({
-  ...(activity === undefined ? {} : { activity }),
-  ...(fields === undefined ? {} : { fields }),
-  ...(pin === undefined ? {} : { pin }),
+  ...defined({ activity, fields, pin }),
   ...(confidential ? { confidential } : {}),
   ...(coverSheet ? { coverSheet } : {}),
   ...(holdUntil ? { holdUntil } : {}),
-  ...(source === undefined ? {} : { source }),
+  ...defined({ source }),
 });
 
 /** job-state-reasons of a job that waits: for an owner, for its client, for a card, for its PIN (RFC 8011, PWG 5100.11). */

@@ -1,4 +1,5 @@
 // Printers, queues and terminals as the operator set them up.
+import { defined } from "./defined.ts";
 import {
   isBooklet,
   type ColorMode,
@@ -281,7 +282,7 @@ export function asTold(ticket: Ticket, facts: PackedFacts, able: Capabilities = 
   const wantsColor = ticket.color === "color" && pages.some(({ color }) => color);
   return {
     ...rest,
-    ...(media === undefined ? {} : { media }),
+    ...defined({ media }),
     ...(able.color || wantsColor ? {} : { color: "monochrome" }),
     ...(able.duplex || (impressionsInCopy(facts, ticket) > 1 && facts.ownSides !== ticket.sides) ? {} : { sides: "one-sided" }),
   };

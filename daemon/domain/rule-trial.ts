@@ -1,4 +1,5 @@
 // Savings by print rules: of one release, and of the prints of the last weeks that a new rule would have changed.
+import { defined } from "./defined.ts";
 import { type PackedFacts, packCounts, plainTicket, type Ticket } from "./document.ts";
 import { localTime } from "./hours.ts";
 import type { PrinterName } from "./ids.ts";
@@ -88,8 +89,6 @@ function printedJob(row: JobRow, printer: PrinterName, { sides, twoSided, groups
   return {
     ...{ title: row.title, queue: row.queue, printer, groups, facts },
     ticket: twoSided > 0 ? onBothSides(plainTicket) : plainTicket,
-    ...(row.login === undefined ? {} : { login: row.login }),
-    ...(department === undefined ? {} : { department }),
-    ...(format === undefined ? {} : { format }),
+    ...defined({ login: row.login, department, format }),
   };
 }

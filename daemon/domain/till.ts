@@ -1,6 +1,7 @@
 // The cash desk. A till stands at one box, which alone takes money there: so its lines and receipts are numbered without gaps, also while
 // that box is cut off. Totals never restart.
 import { dateAt, firstDay } from "./calendar.ts";
+import { defined } from "./defined.ts";
 import type { AccountId, BoxId, RowId, TillName, UserId } from "./ids.ts";
 import { type Money, money, zero } from "./money.ts";
 import type { Vat } from "./vat.ts";
@@ -236,7 +237,7 @@ export function withLine(before: TillState, { zone }: Pick<Till, "zone">, at: nu
     line: {
       ...{ name: before.till, line, act },
       ...(receipt === undefined ? {} : { receipt: receipt === true ? receiptNumber(before, n) : receipt }),
-      ...(forms === undefined ? {} : { forms }),
+      ...defined({ forms }),
       ...(isLate ? { late: true } : {}),
     },
   };

@@ -1,4 +1,5 @@
 // Reads a journal from its files: finds the durable entries, the place to cut a torn end, and damage.
+import { defined } from "../domain/defined.ts";
 import type { Log } from "../runtime/log.ts";
 import type { JournalFiles } from "./journal-files.ts";
 import { beginning, type ChainPosition, type EntryTexts, type ReadLines, readLines } from "./journal-lines.ts";
@@ -108,7 +109,7 @@ async function readParts<Fact, S extends { add(entry: never): void }>(
   let last = base;
   const parts: Part[] = [];
   const hashes = [base.hash];
-  const found = (damaged?: number): JournalContents => ({ last, parts, hashes, ...(damaged === undefined ? {} : { damaged }) });
+  const found = (damaged?: number): JournalContents => ({ last, parts, hashes, ...defined({ damaged }) });
   for (const [i, first] of firsts.entries()) {
     const next = firsts[i + 1];
     if (next !== undefined && next <= base.sequence + 1) {

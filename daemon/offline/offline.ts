@@ -1,6 +1,7 @@
 // Routes the commands of a box that may be cut off at any moment: to the deciding voter, or, where none answers, to its own decision within
 // the credit set aside for it, written to the journal and booked later. While the journal is not empty, money goes through it even when the
 // box is connected.
+import { defined } from "../domain/defined.ts";
 import type { AccountId, BoxId, UserId } from "../domain/ids.ts";
 import type { Job } from "../domain/job.ts";
 import type { Actor } from "../domain/ledger.ts";
@@ -111,7 +112,7 @@ export class Offline {
       cutOff: this.cutOff,
       undrained: this.#journalDrain.undrained,
       works: quarantine ? "nothing" : this.cutOff ? "allowed" : "everything",
-      ...(this.#since === undefined ? {} : { since: this.#since }),
+      ...defined({ since: this.#since }),
       ...(quarantine ? { quarantine } : {}),
     };
   }

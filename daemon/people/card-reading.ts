@@ -1,4 +1,5 @@
 // Reads an unknown card for a user who asked for it on a page: it becomes theirs once they confirm.
+import { defined } from "../domain/defined.ts";
 import type { TerminalName, UserId } from "../domain/ids.ts";
 import type { Clock } from "../runtime/clock.ts";
 
@@ -43,7 +44,7 @@ export class CardReading {
   of(user: UserId): { readonly terminal: TerminalName; readonly number?: string } | undefined {
     for (const terminal of [...this.#waiting.keys()]) {
       const waiting = this.#at(terminal);
-      if (waiting?.user === user) return { terminal, ...(waiting.number === undefined ? {} : { number: waiting.number }) };
+      if (waiting?.user === user) return { terminal, ...defined({ number: waiting.number }) };
     }
     return undefined;
   }

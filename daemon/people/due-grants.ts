@@ -1,5 +1,6 @@
 // Books regular grants and ends of grants for everybody who has not printed or paid since they were due, so that the ledger has them.
 import type { Accounting } from "../accounting.ts";
+import { defined } from "../domain/defined.ts";
 import type { BoxId, UserId } from "../domain/ids.ts";
 import type { Clock } from "../runtime/clock.ts";
 import { every, type ScheduledTask } from "../runtime/schedule.ts";
@@ -25,7 +26,7 @@ export const bookDueGrants = (parts: DueGrantsParts): ScheduledTask =>
 export async function bookGrants({ accounting, box, clock }: Omit<DueGrantsParts, "log">): Promise<void> {
   if (accounting.ask({ name: "box", id: box })?.role === "observer" || accounting.ask({ name: "level" }) < 2) return;
   for (let after: UserId | undefined; ; await clock.sleep(pauseMs)) {
-    const { users, next } = accounting.ask({ name: "due-grants", limit: atOnce, ...(after === undefined ? {} : { after }) });
+    const { users, next } = accounting.ask({ name: "due-grants", limit: atOnce, ...defined({ after }) });
     if (users.length > 0) await accounting.propose({ name: "book-grants", by: { kind: "box", name: box }, users });
     if (next === undefined) return;
     after = next;

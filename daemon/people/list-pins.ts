@@ -3,6 +3,7 @@ import { createHash } from "node:crypto";
 import { appendFile, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import type { Accounting } from "../accounting.ts";
+import { defined } from "../domain/defined.ts";
 import type { UserId } from "../domain/ids.ts";
 import type { Actor } from "../domain/ledger.ts";
 import { isRefusal } from "../domain/refusal.ts";
@@ -76,7 +77,7 @@ export class ListPins {
 
   /** Gives a PIN to somebody who has none. */
   add(user: UserId, pin: string, from?: string): void {
-    const waiting = { user, pin: this.#parts.secrets.seal(pin), ...(from === undefined ? {} : { from }) };
+    const waiting = { user, pin: this.#parts.secrets.seal(pin), ...defined({ from }) };
     this.#waiting.delete(user);
     this.#waiting.set(user, waiting);
     this.#write((file) => appendFile(file, `${JSON.stringify(waiting)}\n`, { mode: 0o600 }));

@@ -1,5 +1,6 @@
 // Codes of vouchers, and lists of cards from other programs.
 import { createHash } from "node:crypto";
+import { defined } from "../domain/defined.ts";
 import { type Money, money } from "../domain/money.ts";
 import { typedCode, voucherCode } from "../domain/voucher.ts";
 import { readAmount } from "../words/format.ts";
@@ -45,7 +46,7 @@ export function cardsOf(rows: readonly SheetRow[], dayFirst: boolean): CardList 
     const amount = amounts.find((each) => each > 0);
     const ends = dates.find((date) => date !== undefined);
     if (code === undefined || amount === undefined) refused.push(row);
-    else cards.push({ code, amount: money(amount), ...(ends === undefined ? {} : { ends }) });
+    else cards.push({ code, amount: money(amount), ...defined({ ends }) });
   }
   return { cards, refused };
 }

@@ -2,6 +2,7 @@
 import type { BoxAccounting } from "../accounting.ts";
 import type { Books } from "../books/index.ts";
 import { type Allowance, outstanding } from "../domain/allowance.ts";
+import { defined } from "../domain/defined.ts";
 import { type BoxId, ownerOf, userAccount, type UserId } from "../domain/ids.ts";
 import { isOpenOrder } from "../domain/order.ts";
 import { isQuotaAccount } from "../domain/quota.ts";
@@ -50,7 +51,7 @@ async function findLeavers({ accounting, books, box, clock }: LeaverParts): Prom
     closed && visit === undefined && (closedAt > now || (daysAfter(closedAt, days) <= now && closedAt < heardAt));
   const found: User[] = [];
   for (let after: UserId | undefined; ; ) {
-    const users = accounting.ask({ name: "users-after", limit: lookedAtAtOnce, ...(after === undefined ? {} : { after }) });
+    const users = accounting.ask({ name: "users-after", limit: lookedAtAtOnce, ...defined({ after }) });
     found.push(...users.filter(isDue));
     after = users.at(-1)?.id;
     if (users.length < lookedAtAtOnce || after === undefined) break;

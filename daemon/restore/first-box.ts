@@ -1,6 +1,7 @@
 // Prepares the state of a restored cluster: the box that restores it works alone, and the others are awaited. Credit set aside for them
 // stays so until each is back with its journal, or is declared gone: its work since the backup is not known here.
 import type { BoxRecord } from "../domain/box.ts";
+import { defined } from "../domain/defined.ts";
 import type { BoxId } from "../domain/ids.ts";
 import type { NightlyBackup } from "../domain/nightly-backup.ts";
 import { keys } from "../state/keys.ts";
@@ -47,8 +48,7 @@ function awaited(former: BoxRecord): BoxRecord {
   const { id, name, joinedAt, version } = former;
   return {
     ...{ id, name, role: "observer", awaited: true, revoked: shownBy(former) },
-    ...(joinedAt === undefined ? {} : { joinedAt }),
-    ...(version === undefined ? {} : { version }),
+    ...defined({ joinedAt, version }),
   };
 }
 

@@ -5,6 +5,7 @@ import { type BackupHead, isIdentity } from "../backup/index.ts";
 import { unseal } from "../backup/seal.ts";
 import { type Books, inAccountOrder, openBooks } from "../books/index.ts";
 import type { BoxRecord } from "../domain/box.ts";
+import { defined } from "../domain/defined.ts";
 import { isHeld, type Job } from "../domain/job.ts";
 import type { BoxId, JobId } from "../domain/ids.ts";
 import type { Row } from "../domain/ledger.ts";
@@ -80,8 +81,7 @@ export async function prepare<Store extends RestoredStore>(parts: PrepareParts<S
       ...state,
       ...books,
       places: ["store", "books.sqlite", ...names],
-      ...(about === undefined ? {} : { about }),
-      ...(backup.authority === undefined ? {} : { authority: backup.authority }),
+      ...defined({ about, authority: backup.authority }),
       ...(lastAt > 0 ? { lastAt } : {}),
     };
   } catch (error) {
@@ -204,7 +204,7 @@ async function readBooks<Store extends RestoredStore>(
     const { rows: inAll } = books;
     rows.push(...inAccountOrder(waiting));
     await append();
-    return { rows: inAll, lastAt, ...(end === undefined ? {} : { hash: end }) };
+    return { rows: inAll, lastAt, ...defined({ hash: end }) };
   } finally {
     books.close();
   }

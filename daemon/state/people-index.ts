@@ -1,6 +1,7 @@
 // Users in the order of any column of their list, kept in memory: with 100,000 users a page, a search and a sort answer at once. It holds
 // only what lists are sorted and searched by (some 400 bytes a user); rows are read from the state.
 import { type Account, spendable } from "../domain/account.ts";
+import { defined } from "../domain/defined.ts";
 import { userAccount, type UserId } from "../domain/ids.ts";
 import { emailOf } from "../domain/login.ts";
 import { plain } from "../domain/plain.ts";
@@ -239,8 +240,7 @@ export class PeopleIndex {
 
   #belongingsIn(unit: UnitName | undefined, within: Reach): ReadonlySet<UnitLabels> {
     const isOf = ({ units }: UnitLabels): boolean => !unit || units.some(({ kind, name }) => kind === unit.kind && name === unit.name);
-    const isSeen = ({ site, departmentName: department }: UnitLabels): boolean =>
-      isWithin(within, { ...(site === undefined ? {} : { site }), ...(department === undefined ? {} : { department }) });
+    const isSeen = ({ site, departmentName: department }: UnitLabels): boolean => isWithin(within, { ...defined({ site, department }) });
     return new Set(this.#belongings.values().filter((belonging) => isOf(belonging) && isSeen(belonging)));
   }
 

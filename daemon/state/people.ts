@@ -1,4 +1,5 @@
 // Fills the index of users from the state while others work, and keeps it as records change.
+import { defined } from "../domain/defined.ts";
 import type { UserId } from "../domain/ids.ts";
 import { userAccount } from "../domain/ids.ts";
 import { keys } from "./keys.ts";
@@ -51,7 +52,7 @@ export class People {
   /** A page of them at a time, as they stand when it is read: what changes meanwhile is told by `changed`. */
   *#learnt(): Generator<void, void> {
     for (let after: string | undefined; ; ) {
-      const users = [...this.#state.scan("/q/user/", { limit: learntAtOnce, ...(after === undefined ? {} : { after }) })];
+      const users = [...this.#state.scan("/q/user/", { limit: learntAtOnce, ...defined({ after }) })];
       for (const user of users) this.#index.put(user, this.#state.get(keys.account(userAccount(user.id))));
       const last = users.at(-1);
       if (!last || users.length < learntAtOnce) return;

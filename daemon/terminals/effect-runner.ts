@@ -1,5 +1,6 @@
 // Runs the effects of a terminal session: questions with their answers, releases with their progress. Every answer is an input again.
 import { unreachable } from "../domain/bug.ts";
+import { defined } from "../domain/defined.ts";
 import type { Actor } from "../domain/ledger.ts";
 import type { JobId } from "../domain/ids.ts";
 import type { Terminal } from "../domain/printing.ts";
@@ -157,9 +158,9 @@ export class EffectRunner {
         opened: true,
         by: actor(person),
         at: { terminal: this.#parts.terminal.name, user: person.id },
-        ...(shown === undefined ? {} : { shown }),
+        ...defined({ shown }),
         ...(said ? { said } : {}),
-        ...(instead === undefined ? {} : { instead }),
+        ...defined({ instead }),
       });
       if (isRefusal(running)) return this.#hear({ name: "failed", id, problem: running });
       const before = this.#releases.get(id);

@@ -160,7 +160,7 @@ const pagesView = ({ visit, digits, from }: StateNamed<"pages">, row: Row): Omit
   title: titleFor(visit.person, row.job.title),
   digits,
   now: from === undefined ? 1 : pagesIn(row),
-  ...(from === undefined ? {} : { from }),
+  ...defined({ from }),
 });
 
 function toldView({ visit, of }: StateNamed<"told">, header: Header): Screen {
@@ -202,7 +202,7 @@ function rowFacts(row: Row): Omit<RowView, "title"> {
     copies: row.ticket.copies,
     checking: isChecking(row),
     color: price ? price.impressionsColor > 0 : hasColor(row),
-    ...(impressions === undefined ? {} : { impressions }),
+    ...defined({ impressions }),
     ...(offer ? { printer: offer.printer } : {}),
     ...(price ? { price: price.total } : {}),
     ...(refusal ? { refusal } : {}),
@@ -303,9 +303,9 @@ function progressView(run: PrintRun): ProgressView {
     expected: order?.impressions ?? 0,
     reasons: current?.progress?.reasons ?? [],
     stopping: current?.stopping ?? false,
-    ...(current?.progress?.impressions === undefined ? {} : { impressions: current.progress.impressions }),
+    ...defined({ impressions: current?.progress?.impressions }),
     ...(current?.progress ? { progress: current.progress.state } : {}),
-    ...(current?.progress?.ahead === undefined ? {} : { ahead: current.progress.ahead }),
+    ...defined({ ahead: current?.progress?.ahead }),
     ...(current?.progress?.keeps ? { keeps: true } : {}),
   };
 }
@@ -330,6 +330,6 @@ function endedView(person: Person, ended: OrderEnd): EndedView {
   if ("kept" in ended) return { title, printer, expected, waits: true };
   if ("problem" in ended) return { title, printer, expected, waits: true, problem: ended.problem };
   const { impressions, charged, refunded, heldAgain, review, reasons } = ended.settled;
-  const said = { ...(review === undefined ? {} : { review }), ...(reasons === undefined ? {} : { reasons }) };
+  const said = { ...defined({ review, reasons }) };
   return { title, printer, expected, impressions, charged, refunded, waits: heldAgain, ...said };
 }

@@ -20,6 +20,7 @@
 //   any signed-in state ──coin──▶ the same, with more credit
 //   any signed-in state ──30 s quiet──▶ countdown ──10 s──▶ idle     any state ──card──▶ checking, the visit before it over
 import { unreachable } from "../domain/bug.ts";
+import { defined } from "../domain/defined.ts";
 import type { PrinterName, TerminalName } from "../domain/ids.ts";
 import { changingMoves } from "./ticket-moves.ts";
 import { changeMoves } from "./change-moves.ts";
@@ -257,7 +258,7 @@ function done(turn: Transition, state: State, card = lately(turn, state), yes = 
       ...(card ? { card } : {}),
       ...(yes ? { yes } : {}),
       ...(turn.ahead.length > 0 ? { ahead: turn.ahead } : {}),
-      ...(wakeAt === undefined ? {} : { wakeAt }),
+      ...defined({ wakeAt }),
     },
     effects: turn.effects,
   };

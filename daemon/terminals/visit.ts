@@ -1,4 +1,5 @@
 // Visit of one user at one terminal: waiting jobs, choices, prices. PURE: no clock, no chance, no Node, no packages.
+import { defined } from "../domain/defined.ts";
 import type { Finishing, Ticket } from "../domain/document.ts";
 import type { JobId, PrinterName, QueueName, UserId } from "../domain/ids.ts";
 import { isHeld, type Job, lockOf } from "../domain/job.ts";
@@ -297,7 +298,7 @@ export function atNextPrinter(visit: Visit, jobs: readonly JobId[], printers: re
   const next = nearest?.here ? nearest.printer : printers[(here + 1) % Math.max(1, printers.length)];
   if (next === undefined) return visit;
   const instead = first && nearest?.here && !stoppedOf(first) && priceOf(first) ? offerOf(first)?.printer : undefined;
-  const moved = ({ instead: _, ...row }: Row): Row => ({ ...row, at: next, ...(instead === undefined ? {} : { instead }) });
+  const moved = ({ instead: _, ...row }: Row): Row => ({ ...row, at: next, ...defined({ instead }) });
   return { ...visit, rows: visit.rows.map((row) => (jobs.includes(row.job.id) ? moved(row) : row)) };
 }
 

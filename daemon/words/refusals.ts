@@ -1,4 +1,5 @@
 // The registry of refusals: the name of each code over IPP, over HTTP and to people. No other place maps codes.
+import { defined } from "../domain/defined.ts";
 import { type Money, money } from "../domain/money.ts";
 import type { Refusal, RefusalCode } from "../domain/refusal.ts";
 import type { Key } from "./en.ts";
@@ -298,6 +299,6 @@ function entry(
     ipp,
     http,
     sentences: [...more, { needs: [], key: `refused.${code}` }],
-    ...(rest.reason === undefined ? {} : { reason: rest.reason }),
+    ...defined({ reason: rest.reason }),
   };
 }

@@ -1,4 +1,5 @@
 // Figures of a bench, and their printed form.
+import { defined } from "../../daemon/domain/defined.ts";
 /** One measured line of the bench table. `bound` was measured in the same run, or is the figure the work was asked to reach. */
 export interface Figure {
   readonly name: string;
@@ -17,7 +18,7 @@ export const atMost = (name: string, value: number, unit: string, bound: number,
   unit,
   bound,
   ratio: value / bound,
-  ...(note === undefined ? {} : { note }),
+  ...defined({ note }),
 });
 
 export const median = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[values.length >> 1] ?? Number.NaN;

@@ -8,6 +8,7 @@ import { buffer } from "node:stream/consumers";
 import type { TestContext } from "node:test";
 import type { AxeResults, RunOptions } from "axe-core";
 import { type Browser, chromium, type Download, type Page } from "playwright-core";
+import { defined } from "../../daemon/domain/defined.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import type { TestBox } from "./box-process.ts";
 // biome-ignore lint/correctness/useImportExtensions: what runs in a page is JavaScript, its types beside it
@@ -78,7 +79,7 @@ export async function openWindow(
     locale: language === "fr" ? "fr-FR" : "en-GB",
     colorScheme: scheme,
     reducedMotion: "reduce",
-    ...(zone === undefined ? {} : { timezoneId: zone }),
+    ...defined({ timezoneId: zone }),
     ignoreHTTPSErrors: ignoreCertificate,
     serviceWorkers: worker ? "allow" : "block",
   });

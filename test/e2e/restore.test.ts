@@ -5,6 +5,7 @@ import { readFile, readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import type { RestoreView } from "../../daemon/api/contract/restore.ts";
+import { defined } from "../../daemon/domain/defined.ts";
 import { type TestBox, furnish, hallConfig, newDirectory, removeDirectory, startBoxProcess, until } from "./box-process.ts";
 import { administrator, params, password } from "./console.ts";
 import { again, hall, ownHall, person } from "./hall.ts";
@@ -23,7 +24,7 @@ async function bring(box: TestBox, { bytes, key }: { readonly bytes: Uint8Array 
   const token = (await readFile(join(box.data, "secrets", "api-token"), "utf8")).trim();
   const answer = await fetch(new URL("/api/v1/restore", box.ready.http), {
     method: "POST",
-    headers: { authorization: `Bearer ${token}`, "accept-language": "en", ...(key === undefined ? {} : { "quoin-passphrase": key }) },
+    headers: { authorization: `Bearer ${token}`, "accept-language": "en", ...defined({ "quoin-passphrase": key }) },
     body: bytes,
   });
   return { status: answer.status, said: (await answer.json()) as Answer["said"] };

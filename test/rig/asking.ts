@@ -1,6 +1,7 @@
 // Sends one request to a box's API, and says what is known of the act afterwards: done, surely not done, or unknown. Never repeats one by
 // itself: that is the workload's decision.
 import { type IncomingMessage, request } from "node:http";
+import { defined } from "../../daemon/domain/defined.ts";
 
 /** refused: the box said no, or surely did nothing. unknown: it may be done now, later, or never. */
 export type Fate = "done" | "refused" | "unknown";
@@ -36,7 +37,7 @@ export function ask({ socket, method, path, body, once, timeoutMs = patienceMs }
   const headers: Record<string, string> = {
     "accept-language": "en",
     ...(text === undefined ? {} : { "content-type": "application/json", "content-length": String(Buffer.byteLength(text)) }),
-    ...(once === undefined ? {} : { "idempotency-key": once }),
+    ...defined({ "idempotency-key": once }),
   };
   return new Promise((resolve) => {
     const lost = (error: NodeJS.ErrnoException): void =>

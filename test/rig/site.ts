@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { ClusterView } from "../../daemon/api/contract/cluster.ts";
+import { defined } from "../../daemon/domain/defined.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { type BoxProcess, newDirectory, removeDirectory, startBoxProcess } from "../e2e/box-process.ts";
 import { type FakePrinter, startFakePrinter } from "../fakes/printer.ts";
@@ -74,7 +75,7 @@ export class Site implements AsyncDisposable {
           config: settings,
           under,
           listen,
-          ...(main === undefined ? {} : { program: main }),
+          ...defined({ program: main }),
           env: etcd === undefined ? {} : { QUOIN_ETCD: etcd },
         });
       site.#starts.set(name, start);

@@ -1,4 +1,5 @@
 // Runs one soak: boxes joined to a cluster, users at all of them during the faults, then everything is healed and audited.
+import { defined } from "../../daemon/domain/defined.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { Chance } from "../sim/random.ts";
 import { type MoneyAudit, standing, violations } from "./audit.ts";
@@ -40,7 +41,7 @@ const tellEveryMs = 10_000;
 export async function soak({ seed, boxes, links, say, program, places = usualPlaces }: SoakOptions, trouble: Trouble): Promise<SoakResult> {
   const history = new History();
   const faults = new Map<string, number>();
-  await using site = await Site.start({ boxes, links, ...(program === undefined ? {} : { program }) });
+  await using site = await Site.start({ boxes, links, ...defined({ program }) });
   await site.gather(boxes);
   await furnish(site, history);
   say(`${boxes} boxes are one ledger, joined by ${links.kind}; seed ${seed}`);

@@ -6,6 +6,7 @@ import { useState } from "react";
 import type { UserView } from "../../daemon/api/contract/users.ts";
 import { useAct } from "../shared/act.ts";
 import { ask } from "../shared/api.ts";
+import { defined } from "../shared/defined.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { EndInput } from "./end-input.tsx";
@@ -54,7 +55,7 @@ function AddCard({ user }: { readonly user: UserView }) {
     () =>
       ask("POST /api/v1/users/{login}/cards", {
         params: { login: user.login },
-        body: { number, ...(endsAt === undefined ? {} : { endsAt }) },
+        body: { number, ...defined({ endsAt }) },
       }),
     () => {
       setNumber("");

@@ -5,6 +5,7 @@ import { lazy, Suspense, useState } from "react";
 import type { GuestView } from "../../daemon/api/contract/guests.ts";
 import { useAct } from "../shared/act.ts";
 import { ask } from "../shared/api.ts";
+import { defined } from "../shared/defined.ts";
 import { MoneyInput } from "../shared/money-input.tsx";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords, useZone } from "../shared/words.tsx";
@@ -41,7 +42,7 @@ function Form({ made }: { readonly made: (guest: GuestView) => void }) {
   const { mutate, error, isPending } = useAct(
     (end: number) =>
       ask("POST /api/v1/guests", {
-        body: { endsAt: end, ...(name.trim() === "" ? {} : { name: name.trim() }), ...(credit === undefined ? {} : { credit }) },
+        body: { endsAt: end, ...(name.trim() === "" ? {} : { name: name.trim() }), ...defined({ credit }) },
       }),
     made,
   );

@@ -7,6 +7,7 @@ import { Link, useSearchParams } from "wouter";
 import type { EntryView } from "../../daemon/api/contract/entries.ts";
 import { readAmount } from "../../daemon/words/format.ts";
 import { ask } from "../shared/api.ts";
+import { defined } from "../shared/defined.ts";
 import { type Column, DataTable } from "../shared/table.tsx";
 import { useView } from "../shared/table-view.ts";
 import { When } from "../shared/when.tsx";
@@ -36,7 +37,7 @@ export function Entries() {
   const zone = useZone();
   const wanted = useMemo(() => wantedIn(params, search, zone), [params, search, zone]);
   const page = (before: number | undefined, limit: number) =>
-    ask("GET /api/v1/ledger/entries", { query: { ...wanted, limit, ...(before === undefined ? {} : { before }) } });
+    ask("GET /api/v1/ledger/entries", { query: { ...wanted, limit, ...defined({ before }) } });
   const { data, error, refetch, fetchNextPage, hasNextPage } = useInfiniteQuery({
     queryKey: ["entries", wanted],
     queryFn: ({ pageParam }) => page(pageParam, atOnce),

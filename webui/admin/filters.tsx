@@ -3,6 +3,7 @@ import { Group, Select, TextInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useSearchParams } from "wouter";
 import type { TimelineEntry } from "../../daemon/api/contract/timeline.ts";
+import { defined } from "../shared/defined.ts";
 import { useWords } from "../shared/words.tsx";
 import { printersAsked } from "./asking.ts";
 
@@ -41,8 +42,7 @@ export function useFilters<S extends State>(states: readonly S[]): FilterChoices
         { replace: true },
       ),
     query: {
-      ...(state === undefined ? {} : { state }),
-      ...(printer === undefined ? {} : { printer }),
+      ...defined({ state, printer }),
       ...(day === undefined ? {} : dayOf(day)),
     },
   };

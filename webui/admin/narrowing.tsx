@@ -4,6 +4,7 @@ import { useSearchParams } from "wouter";
 import type { SavedBy } from "../../daemon/api/contract/jobs.ts";
 import { formatDay } from "../../daemon/words/format.ts";
 import { fill, isKey } from "../../daemon/words/index.ts";
+import { defined } from "../shared/defined.ts";
 import { useWords, useZone, type Words } from "../shared/words.tsx";
 import { dayAfter, momentIn } from "../shared/zone.ts";
 
@@ -24,8 +25,6 @@ interface AddressFilter {
 }
 
 const isDay = (text: string | undefined): text is string => text !== undefined && /^\d{4}-\d\d-\d\d$/.test(text);
-const defined = <T extends object>(fields: T) =>
-  Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) as { [K in keyof T]?: NonNullable<T[K]> };
 
 export function useNarrowing(): AddressFilter {
   const zone = useZone();

@@ -6,6 +6,7 @@ import type { Contract } from "../../daemon/api/contract/index.ts";
 import type { ClientInput } from "../../daemon/api/contract/route.ts";
 import type { UserView } from "../../daemon/api/contract/users.ts";
 import { ask } from "../shared/api.ts";
+import { defined } from "../shared/defined.ts";
 import { type Column, DataTable, RowLink, type TableProps } from "../shared/table.tsx";
 import { useView } from "../shared/table-view.ts";
 import { useWords, type Words } from "../shared/words.tsx";
@@ -42,7 +43,7 @@ type Narrow = Pick<
 const people = ({ search, sort, narrow }: AccountFilter, after: string | undefined, limit: number, signal?: AbortSignal) =>
   ask("GET /api/v1/users", {
     ...(signal ? { signal } : {}),
-    query: { limit, ...narrow, sort, ...(search === "" ? {} : { search }), ...(after === undefined ? {} : { after }) },
+    query: { limit, ...narrow, sort, ...(search === "" ? {} : { search }), ...defined({ after }) },
   });
 
 /** Selected people. Choosing all rows chooses `all` that were found, a class for example, though the list shows the first of them only. */

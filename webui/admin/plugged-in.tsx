@@ -7,6 +7,7 @@ import type { PluggedInView } from "../../daemon/api/contract/discovery.ts";
 import type { TerminalView } from "../../daemon/api/contract/printing.ts";
 import { useAct } from "../shared/act.ts";
 import { ask } from "../shared/api.ts";
+import { defined } from "../shared/defined.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { Aside } from "./aside.tsx";
@@ -18,7 +19,7 @@ const usedDevice = ({ driver, vendorId, productId, serialNumber }: PluggedInView
   driver,
   vendorId,
   productId,
-  ...(serialNumber === undefined ? {} : { serialNumber }),
+  ...defined({ serialNumber }),
 });
 
 export function PluggedIn({ terminals }: { readonly terminals: readonly TerminalView[] }) {

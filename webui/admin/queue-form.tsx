@@ -5,6 +5,7 @@ import type { QueueView } from "../../daemon/api/contract/printing.ts";
 import { useAct } from "../shared/act.ts";
 import { ask } from "../shared/api.ts";
 import { Copied } from "../shared/copied.tsx";
+import { defined } from "../shared/defined.ts";
 import { useWords } from "../shared/words.tsx";
 import { ToldOrConflict } from "./conflict.tsx";
 import { Advanced } from "./advanced.tsx";
@@ -35,13 +36,15 @@ export const putQueue = (
       printers: queue.printers,
       least: queue.least,
       makeDefault: queue.default,
-      ...(queue.title === undefined ? {} : { title: queue.title }),
-      ...(queue.trustedComputers === undefined ? {} : { trustedComputers: queue.trustedComputers }),
-      ...(queue.release === undefined ? {} : { release: queue.release }),
-      ...(queue.tell === undefined ? {} : { tell: queue.tell }),
-      ...(queue.closed === undefined ? {} : { closed: queue.closed }),
-      ...(queue.paused === undefined ? {} : { paused: queue.paused }),
-      ...(queue.version === undefined ? {} : { version: queue.version }),
+      ...defined({
+        title: queue.title,
+        trustedComputers: queue.trustedComputers,
+        release: queue.release,
+        tell: queue.tell,
+        closed: queue.closed,
+        paused: queue.paused,
+        version: queue.version,
+      }),
     },
   });
 

@@ -1,6 +1,7 @@
 // Card of a page, with its heading.
 import { Card, Group, Stack, Title } from "@mantine/core";
 import type { ReactNode } from "react";
+import { defined } from "../shared/defined.ts";
 
 interface Props {
   readonly title: string;
@@ -12,7 +13,7 @@ interface Props {
 
 export function Section({ title, id, aside, children }: Props) {
   return (
-    <Card bg="var(--quoin-card)" shadow="sm" p="md" component="section" {...(id === undefined ? {} : { id })}>
+    <Card bg="var(--quoin-card)" shadow="sm" p="md" component="section" {...defined({ id })}>
       <Stack gap="sm">
         <Group justify="space-between">
           <Title order={2} size="h4">

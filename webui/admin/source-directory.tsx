@@ -20,6 +20,7 @@ import type { Contract } from "../../daemon/api/contract/index.ts";
 import type { ClientAnswer } from "../../daemon/api/contract/route.ts";
 import type { SourceView } from "../../daemon/api/contract/sources.ts";
 import { ask } from "../shared/api.ts";
+import { defined } from "../shared/defined.ts";
 import { Needs, ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { Advanced } from "./advanced.tsx";
@@ -56,7 +57,7 @@ export function DirectoryFields({ directory, change, password, setPassword, hasP
   const trial = useMutation({
     mutationFn: (tried: Directory) =>
       ask("POST /api/v1/sources/trial", {
-        body: { directory: tried, ...(password === "" ? {} : { password }), ...(source === undefined ? {} : { source }) },
+        body: { directory: tried, ...(password === "" ? {} : { password }), ...defined({ source }) },
       }),
   });
   const trust = (fingerprint: string): void => {

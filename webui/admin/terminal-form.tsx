@@ -5,6 +5,7 @@ import type { PluggedInView } from "../../daemon/api/contract/discovery.ts";
 import type { TerminalView } from "../../daemon/api/contract/printing.ts";
 import { useAct } from "../shared/act.ts";
 import { ask } from "../shared/api.ts";
+import { defined } from "../shared/defined.ts";
 import { useWords } from "../shared/words.tsx";
 import { ToldOrConflict } from "./conflict.tsx";
 import { NameInput } from "./name-input.tsx";
@@ -31,7 +32,7 @@ export function TerminalForm({ terminal, device, done, anew }: Props) {
       await ask("PUT /api/v1/terminals/{terminal}", { params, body: { printers, version: seen } });
       if (!device) return;
       const { driver, vendorId, productId, serialNumber } = device;
-      const body = { driver, vendorId, productId, ...(serialNumber === undefined ? {} : { serialNumber }) };
+      const body = { driver, vendorId, productId, ...defined({ serialNumber }) };
       await ask("POST /api/v1/terminals/{terminal}/devices", { params, body });
     },
     () => done(name),

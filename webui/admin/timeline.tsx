@@ -7,6 +7,7 @@ import type { TimelineEntry } from "../../daemon/api/contract/timeline.ts";
 import type { UserView } from "../../daemon/api/contract/users.ts";
 import { useAct } from "../shared/act.ts";
 import { ask } from "../shared/api.ts";
+import { defined } from "../shared/defined.ts";
 import { State, ProblemNotice } from "../shared/states.tsx";
 import type { Tone } from "../shared/theme.ts";
 import { useUndo } from "../shared/undo.tsx";
@@ -45,7 +46,7 @@ export function Timeline({ user }: { readonly user: UserView }) {
     queryFn: ({ pageParam, signal }) =>
       ask("GET /api/v1/users/{login}/timeline", {
         params: { login },
-        query: { ...query, limit: atOnce, ...(pageParam === undefined ? {} : { before: pageParam }) },
+        query: { ...query, limit: atOnce, ...defined({ before: pageParam }) },
         signal,
       }),
     initialPageParam: undefined as number | undefined,

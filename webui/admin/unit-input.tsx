@@ -1,6 +1,7 @@
 // Inputs for what a person belongs to: chosen from the units that exist, by the names that people read, or typed for a new one.
 import { Autocomplete, TagsInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
+import { defined } from "../shared/defined.ts";
 import { useWords } from "../shared/words.tsx";
 import { type UnitKind, unitsAsked, unitTitle } from "./unit-kinds.ts";
 
@@ -88,7 +89,7 @@ export function UnitsInput({ kind, words, change, ...state }: UnitsInputProps) {
       acceptValueOnBlur
       clearable
       clearButtonProps={{ "aria-label": say("admin.clear") }}
-      {...(hint === undefined ? {} : { description: hint })}
+      {...defined({ description: hint })}
       {...state}
     />
   );

@@ -6,6 +6,7 @@ import type { UnitView } from "../../daemon/api/contract/units.ts";
 import type { UserView } from "../../daemon/api/contract/users.ts";
 import { useMoneyAct } from "../shared/act.ts";
 import { ask, newKey } from "../shared/api.ts";
+import { defined } from "../shared/defined.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useUndo } from "../shared/undo.tsx";
 import { useWords } from "../shared/words.tsx";
@@ -44,7 +45,7 @@ export function UnitMembers({ unit }: { readonly unit: UnitView }) {
 function useMembership({ kind, name, title }: UnitView, done: () => void) {
   const words = useWords();
   const undo = useUndo();
-  const shown = unitTitle({ name, ...(title === undefined ? {} : { title }) });
+  const shown = unitTitle({ name, ...defined({ title }) });
   const send = (act: Act, users: readonly string[], key: string) =>
     ask("POST /api/v1/users/acts", { body: { users: [...users], what: { act, kind, unit: name } }, key });
   return useMoneyAct(

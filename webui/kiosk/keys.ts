@@ -1,6 +1,7 @@
 // Sends every touch as a key, in the order of pressing; the box decides its meaning.
 import { createContext, useContext, useEffect } from "react";
 import { ask } from "../shared/api.ts";
+import { defined } from "../shared/defined.ts";
 
 export type Press = (keys: string) => void;
 
@@ -25,9 +26,7 @@ export function createPress(cards: () => number | undefined): Press {
       const keys = waiting.slice(0, mostKeys);
       waiting = waiting.slice(mostKeys);
       // A key that did not arrive must not act later, on another screen: the page shows that the link is cut.
-      await ask("POST /api/v1/kiosk/keys", { body: { keys, ...(before === undefined ? {} : { cards: before }) } }).catch(
-        () => void (waiting = ""),
-      );
+      await ask("POST /api/v1/kiosk/keys", { body: { keys, ...defined({ cards: before }) } }).catch(() => void (waiting = ""));
     }
     sending = false;
   };

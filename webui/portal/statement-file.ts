@@ -3,6 +3,7 @@ import type { MyEndedJobView, MyStatementRow } from "../../daemon/api/contract/m
 import { reviewSentence, stoppedSentence } from "../../daemon/words/reasons.ts";
 import { ask } from "../shared/api.ts";
 import { type Cell, csvOf } from "../shared/csv.ts";
+import { defined } from "../shared/defined.ts";
 import type { Words } from "../shared/words.tsx";
 
 const kinds = ["charge", "refund", "top-up", "adjustment"] as const;
@@ -20,7 +21,7 @@ async function whole<R extends { readonly id: string }>(
 ): Promise<readonly R[]> {
   const all: R[] = [];
   for (let before: string | undefined; ; ) {
-    const rows = await piece({ ...(before === undefined ? {} : { before }), limit: atOnce });
+    const rows = await piece({ ...defined({ before }), limit: atOnce });
     all.push(...rows);
     loaded(all.length);
     before = rows.at(-1)?.id;

@@ -1,6 +1,7 @@
 // Client of the API. The contract's types are all it has: a wrong address, body or answer does not compile.
 import type { Contract, RouteName } from "../../daemon/api/contract/index.ts";
 import type { ClientInput, ClientAnswer } from "../../daemon/api/contract/route.ts";
+import { defined } from "./defined.ts";
 
 /** Refusal of the box: RFC 9457, with a sentence for people. */
 export class Problem extends Error {
@@ -63,7 +64,7 @@ export async function ask<N extends RouteName>(
     headers: {
       ...headers(),
       ...(body === undefined ? {} : { "content-type": "application/json" }),
-      ...(key === undefined ? {} : { "idempotency-key": key }),
+      ...defined({ "idempotency-key": key }),
     },
     ...(body === undefined ? {} : { body: JSON.stringify(body) }),
     ...(signal ? { signal } : {}),

@@ -5,6 +5,7 @@ import { type ReactNode, useEffect, useEffectEvent, useState } from "react";
 import type { SessionView } from "../../daemon/api/contract/people.ts";
 import { ask, Problem } from "./api.ts";
 import { restoreWanted, takeArrival } from "./arrival.ts";
+import { defined } from "./defined.ts";
 import { Needs, ProblemNotice } from "./states.tsx";
 import { useWords } from "./words.tsx";
 
@@ -23,8 +24,7 @@ export function ArrivalStep({ entered, children }: ArrivalProps) {
     return arrived;
   });
   const proof = arrival?.proof;
-  const enter = (code?: string) =>
-    ask("POST /api/v1/session/entry", { body: { proof: proof ?? "", ...(code === undefined ? {} : { code }) } });
+  const enter = (code?: string) => ask("POST /api/v1/session/entry", { body: { proof: proof ?? "", ...defined({ code }) } });
   const { mutate, error } = useMutation({ mutationFn: () => enter(), onSuccess: entered });
   const begin = useEffectEvent(() => {
     if (proof !== undefined) mutate();

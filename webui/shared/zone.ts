@@ -1,4 +1,5 @@
 // Days and minutes by the clock of the site, whatever zone the browser is in.
+import { defined } from "./defined.ts";
 
 /**
  * Time in ms since 1970 of `2026-11-26` (its beginning) or `2026-11-26T14:30` by the clock of a zone (IANA; undefined: the browser's own).
@@ -30,7 +31,7 @@ const dayMs = 24 * 60 * 60_000;
 /** ms by which the zone's clock is ahead of UTC. */
 function aheadOf(timeZone: string | undefined, at: number): number {
   const format = new Intl.DateTimeFormat("en-CA", {
-    ...(timeZone === undefined ? {} : { timeZone }),
+    ...defined({ timeZone }),
     hourCycle: "h23",
     year: "numeric",
     month: "2-digit",

@@ -1,5 +1,6 @@
 // Shapes that several routes share. Lengths limit what one request may store; the state checks the rest.
 import { z } from "zod";
+import { defined } from "../../domain/defined.ts";
 import { type JobId, namePattern, type PriceName, type PrinterName, type QueueName, type TerminalName } from "../../domain/ids.ts";
 import { loginOf, longestLogin, longestName } from "../../domain/login.ts";
 import { type Money, money } from "../../domain/money.ts";
@@ -64,7 +65,7 @@ export const jobRef = z.union([
     .regex(/^[1-9]\d{0,9}(@[^@]{1,64})?$/)
     .transform((typed) => {
       const [digits, box] = typed.split("@", 2);
-      return { number: Number(digits), ...(box === undefined ? {} : { box }) };
+      return { number: Number(digits), ...defined({ box }) };
     }),
 ]);
 

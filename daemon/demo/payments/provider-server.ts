@@ -3,6 +3,7 @@
 import { once } from "node:events";
 import { createServer, type IncomingMessage } from "node:http";
 import type { AddressInfo } from "node:net";
+import { defined } from "../../domain/defined.ts";
 
 export type PaymentEnd = "paid" | "refused" | "canceled";
 
@@ -109,5 +110,5 @@ button{font:inherit;padding:.7em 1.5em;margin:.3em;min-height:48px}</style>
 /** Sends a notification to an address, and answers the status. */
 export async function deliver(to: string, { method, query = "", headers, body }: SentNotification): Promise<number> {
   const address = query === "" ? to : `${to}?${query}`;
-  return (await fetch(address, { method, headers, ...(body === undefined ? {} : { body }) })).status;
+  return (await fetch(address, { method, headers, ...defined({ body }) })).status;
 }

@@ -1,5 +1,6 @@
 // Stripe as its API reference describes it: Checkout sessions, and events signed with the secret of the endpoint.
 import { createHmac } from "node:crypto";
+import { defined } from "../../domain/defined.ts";
 import { systemClock } from "../../runtime/clock.ts";
 import { systemRandom, uuidv7 } from "../../runtime/random.ts";
 import { type ProviderPayment, type ProviderServer, type SentNotification, startProvider } from "./provider-server.ts";
@@ -80,7 +81,7 @@ export async function startStripe(
       payment: ProviderPayment,
       { type = "checkout.session.completed", secret = stripeEndpoint, cents, at = systemClock.now() }: EventChange = {},
     ) => {
-      const object = { ...sessionOf(payment, false), ...(cents === undefined ? {} : { amount_total: cents }) };
+      const object = { ...sessionOf(payment, false), ...defined({ amount_total: cents }) };
       const body = JSON.stringify({ id: `evt_${newId()}`, object: "event", livemode: true, type, data: { object } });
       const time = Math.floor(at / 1000);
       const signature = createHmac("sha256", secret).update(`${time}.${body}`).digest("hex");

@@ -1,4 +1,5 @@
 // Translates staples and punched holes to and from IPP's numbers (RFC 8011 §5.2.6, PWG 5100.1). Pure.
+import { defined } from "../../domain/defined.ts";
 import { type Finishing, finishings } from "../../domain/document.ts";
 import { type Capabilities, finishersFor } from "../../domain/printing.ts";
 
@@ -46,5 +47,5 @@ export function readFinishings(told: readonly number[]): Pick<Capabilities, "fin
   const staple = told.includes(anywhere.staple) ? anywhere.staple : told.find(isPlace);
   const punch = told.find((number) => number === anywhere.punch);
   if (!told.includes(none) || (staple ?? punch) === undefined) return {};
-  return { finishings: { ...(staple === undefined ? {} : { staple }), ...(punch === undefined ? {} : { punch }) } };
+  return { finishings: { ...defined({ staple, punch }) } };
 }

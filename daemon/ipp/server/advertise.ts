@@ -1,5 +1,6 @@
 // Describes a queue for lists of printers on the network (Bonjour Printing Specification 1.2.1, RFC 6763): the answer to
 // Get-Printer-Attributes, in short. Pure.
+import { defined } from "../../domain/defined.ts";
 import { officeFormats } from "../../domain/document.ts";
 import { shorten } from "./answer.ts";
 import type { QueueOffer } from "./queue-offer.ts";
@@ -73,7 +74,7 @@ export function advertised(offer: QueueOffer, identity: string, { type, port }: 
     Copies: "T",
     PaperMax: largestPaper(media),
     usb_CMD: deviceCommands(offer).join(","),
-    ...(web === undefined ? {} : { adminurl: web }),
+    ...defined({ adminurl: web }),
     ...(asks ? { air: "username,password" } : {}),
     ...(type === "ipps" ? { TLS: "1.2" } : {}),
   };

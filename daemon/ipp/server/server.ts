@@ -3,6 +3,7 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import { createServer as createSecureServer } from "node:https";
 import type { AddressInfo, Socket } from "node:net";
 import type { Tls } from "../../certificates/state.ts";
+import { defined } from "../../domain/defined.ts";
 import type { User } from "../../domain/user.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Log } from "../../runtime/log.ts";
@@ -268,7 +269,7 @@ function connectionOf(request: IncomingMessage, secure: boolean, address: string
     path: request.url ?? "/",
     authority,
     ...(userAgent === undefined ? {} : { userAgent: userAgent.slice(0, 200) }),
-    ...(signedIn === undefined ? {} : { signedIn }),
+    ...defined({ signedIn }),
   };
 }
 

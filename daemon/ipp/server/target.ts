@@ -1,5 +1,6 @@
 // Finds the queue or job that a request addresses: by printer-uri or job-uri, not by the HTTP path. `lp -h box -d q` asks at `/` and prints
 // at `/ipp/print`.
+import { defined } from "../../domain/defined.ts";
 import { isName } from "../../domain/ids.ts";
 import { textOf } from "../protocol/build.ts";
 import type { Group } from "../protocol/message.ts";
@@ -48,7 +49,7 @@ function parsePath(path: string): Target | undefined {
   const [queue, token] = [decoded(place[1]), decoded(place[2])];
   if (queue !== undefined && !isName(queue)) return undefined;
   if (token !== undefined && !tokenShape.test(token)) return undefined;
-  return { ...(queue === undefined ? {} : { queue }), ...(token === undefined ? {} : { token }) };
+  return { ...defined({ queue, token }) };
 }
 
 function decoded(part: string | undefined): string | undefined {

@@ -1,4 +1,5 @@
 // Stripe Checkout: a session of its page for each payment; events are signed with the secret of the endpoint.
+import { defined } from "../../domain/defined.ts";
 import type { PaymentReport } from "../../domain/payment.ts";
 import { money } from "../../domain/money.ts";
 import { fromSmallest, inSmallest } from "../amounts.ts";
@@ -96,7 +97,7 @@ export const stripe: PaymentProvider = {
       locale: language,
       success_url: back,
       cancel_url: `${back}?canceled=1`,
-      ...(email === undefined ? {} : { customer_email: email }),
+      ...defined({ customer_email: email }),
     });
     const session = await call(tools, account, "checkout/sessions", form, payment);
     const [page, reference] = [textIn(session["url"]), textIn(session["id"])];

@@ -1,4 +1,5 @@
 // Finds out what each column of a list holds: by its head in French or English, or as a person has said. Pure.
+import { defined } from "../../domain/defined.ts";
 import type { SheetRow } from "./sheet.ts";
 
 /** Fields that a column can hold. */
@@ -70,7 +71,7 @@ export function listOf(rows: readonly SheetRow[], said?: readonly (ImportField |
   const guessed = head ? head.cells.map(fieldOf) : guess(body, width);
   const columns = Array.from({ length: width }, (_, i): Column => {
     const field = said ? said[i] : guessed[i];
-    return { head: head?.cells[i] ?? "", ...(field === undefined ? {} : { field }) };
+    return { head: head?.cells[i] ?? "", ...defined({ field }) };
   });
   return { columns: said ? columns : named(identified(columns)), rows: body };
 }

@@ -1,5 +1,6 @@
 // Adds and changes users by a list, many at a time, and keeps what is needed to undo all of it.
 import type { Accounting } from "../../accounting.ts";
+import { defined } from "../../domain/defined.ts";
 import type { UserId } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/ledger.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
@@ -195,7 +196,7 @@ export class PeopleImporter {
 
   #adding(row: PersonRow): PersonStep {
     const user = uuidv7(this.#deps.clock.now(), this.#deps.random) as UserId;
-    return { row, user, isNew: true, ...(row.pin === undefined ? {} : { pin: row.pin }), ...this.#keysOf(row) };
+    return { row, user, isNew: true, ...defined({ pin: row.pin }), ...this.#keysOf(row) };
   }
 
   #changing(before: User, row: PersonRow): PersonStep {
@@ -225,13 +226,7 @@ export class PeopleImporter {
     const { login, name, email, department, groups, limited = true, site, activities, homeFolder, comment, asksActivity } = row;
     const made = await this.#deps.accounting.propose({
       ...{ name: "add-user", by, user, login, limited, displayName: name ?? login },
-      ...(department === undefined ? {} : { department }),
-      ...(groups === undefined ? {} : { groups }),
-      ...(email === undefined ? {} : { email }),
-      ...(site === undefined ? {} : { site }),
-      ...(activities === undefined ? {} : { activities }),
-      ...(homeFolder === undefined ? {} : { homeFolder }),
-      ...(comment === undefined ? {} : { comment }),
+      ...defined({ department, groups, email, site, activities, homeFolder, comment }),
       ...(asksActivity ? { asksActivity } : {}),
     });
     if (isRefusal(made)) return false;
@@ -245,7 +240,7 @@ export class PeopleImporter {
   async #change({ user, profile }: PersonStep, by: Actor): Promise<boolean> {
     if (!profile) return true;
     const { after } = profile;
-    const change = { ...after, ...(after.email === undefined ? {} : { enteredEmail: after.email }) };
+    const change = { ...after, ...defined({ enteredEmail: after.email }) };
     return !isRefusal(await this.#deps.accounting.propose({ name: "change-user", by, user, change }));
   }
 

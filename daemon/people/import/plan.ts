@@ -1,4 +1,5 @@
 // Compares a list with the users of this site: new ones, changed ones, and rows that cannot be used. Pure.
+import { defined } from "../../domain/defined.ts";
 import { isLogin, loginOf } from "../../domain/login.ts";
 import type { ReleaseMode, User } from "../../domain/user.ts";
 import { isNo, isPin, listedAmount } from "./cells.ts";
@@ -141,8 +142,7 @@ function personIn(fields: readonly (ImportField | undefined)[], { row, cells }: 
   return {
     ...{ row, login, cards },
     ...(name === "" ? {} : { name }),
-    ...(email === undefined ? {} : { email }),
-    ...(department === undefined ? {} : { department }),
+    ...defined({ email, department }),
     ...(groups.length === 0 ? {} : { groups }),
     ...(activities.length === 0 ? {} : { activities }),
     ...Object.fromEntries(
@@ -152,9 +152,7 @@ function personIn(fields: readonly (ImportField | undefined)[], { row, cells }: 
     ...(logins.length === 0 ? {} : { logins }),
     ...(asksActivity === undefined ? {} : { asksActivity: !isNo(asksActivity) }),
     ...(release === undefined ? {} : { release: releaseOf(release) }),
-    ...(code === undefined ? {} : { code }),
-    ...(pin === undefined ? {} : { pin }),
-    ...(credit === undefined ? {} : { credit }),
+    ...defined({ code, pin, credit }),
   };
 }
 

@@ -1,4 +1,5 @@
 // Reads a list of prices, as another product or a spreadsheet has them: one profile a row, its columns known by their heads. Pure.
+import { defined } from "../../domain/defined.ts";
 import { type Money, money } from "../../domain/money.ts";
 import { listedAmount } from "./cells.ts";
 import { plainHead } from "./columns.ts";
@@ -63,7 +64,7 @@ export function priceListOf(rows: readonly SheetRow[], said?: readonly (PriceFie
   }
   const columns = head.map((cell, i) => {
     const field = fields[i];
-    return { head: cell, ...(field === undefined ? {} : { field }), example: body[0]?.cells[i] ?? "" };
+    return { head: cell, ...defined({ field }), example: body[0]?.cells[i] ?? "" };
   });
   return { columns, prices: [...prices.values()], refused };
 }
@@ -85,8 +86,7 @@ function priceIn(
   const [sheet, vat, times] = [amount("sheet"), listedAmount(cell("vat").replace("%", "")), a3 ?? a3Color];
   return {
     ...{ row, name, mono, color },
-    ...(times === undefined ? {} : { a3: times }),
-    ...(sheet === undefined ? {} : { sheet }),
+    ...defined({ a3: times, sheet }),
     ...(vat === undefined ? {} : { vat: Math.round(vat / 1_000) }),
   };
 }

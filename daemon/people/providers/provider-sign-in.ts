@@ -1,5 +1,6 @@
 // Signs people in at services outside the box: leads there, checks what comes back, and finds whom it names.
 import type { Accounting } from "../../accounting.ts";
+import { defined } from "../../domain/defined.ts";
 import type { ProviderName, UserId } from "../../domain/ids.ts";
 import type { IdentityProvider, ProviderKind } from "../../domain/identity-provider.ts";
 import { isLogin, loginOf } from "../../domain/login.ts";
@@ -129,7 +130,7 @@ export class ProviderSignIn {
     const answer = accounting.ask({ name: "sign-in", id: secrets.tokenHash(token) });
     const facts = answer?.trial === undefined ? undefined : secrets.unseal(answer.trial);
     return answer && facts !== undefined
-      ? { named: answer.named, facts: JSON.parse(facts) as PersonFacts, ...(answer.user === undefined ? {} : { user: answer.user }) }
+      ? { named: answer.named, facts: JSON.parse(facts) as PersonFacts, ...defined({ user: answer.user }) }
       : undefined;
   }
 
@@ -174,7 +175,7 @@ export class ProviderSignIn {
       state,
       at,
       derive: (purpose) => secrets.mac(`${purpose} ${state}`),
-      ...(secret === undefined ? {} : { secret }),
+      ...defined({ secret }),
     };
   }
 
@@ -198,7 +199,7 @@ export class ProviderSignIn {
         ...{ id, proof, provider: provider.name, named: named.slice(0, 256) },
         ...(isHere ? { user: user.id } : {}),
         ...(person.ticket === undefined ? {} : { ticket: secrets.tokenHash(person.ticket) }),
-        ...(trial === undefined ? {} : { trial }),
+        ...defined({ trial }),
       },
       over: accounting.ask({ name: "sign-ins-over" }),
     });

@@ -1,5 +1,6 @@
 // SAML 2.0: the browser brings a signed answer from the provider's page.
 import type { Profile, SAML } from "@node-saml/node-saml";
+import { defined } from "../../domain/defined.ts";
 import type { IdentityProvider } from "../../domain/identity-provider.ts";
 import { dateOf } from "../../runtime/clock.ts";
 import {
@@ -26,7 +27,7 @@ const serviceOptions = ({ provider, own }: ProviderRequest) => ({
   audience: own.entity,
   entryPoint: provider.address,
   idpCert: certificatesIn(provider.certificate ?? ""),
-  ...(provider.issuer === undefined ? {} : { idpIssuer: provider.issuer }),
+  ...defined({ idpIssuer: provider.issuer }),
   acceptedClockSkewMs: skewMs,
 });
 
@@ -76,7 +77,7 @@ export const saml: SignInProtocol = {
   ended: async (request, message) => {
     const { SAML } = await import("@node-saml/node-saml");
     const { signOut } = request.provider;
-    const service = new SAML({ ...serviceOptions(request), ...(signOut === undefined ? {} : { logoutUrl: signOut }) });
+    const service = new SAML({ ...serviceOptions(request), ...defined({ logoutUrl: signOut }) });
     const profile = await endedProfile(service, message);
     if (!profile) return undefined;
     const { sessionIndex, nameID } = profile;

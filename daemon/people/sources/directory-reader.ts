@@ -1,5 +1,6 @@
 // Reads the people of a directory page by page: all of them, those who changed, or the first few to try a mapping.
 import { AndFilter, type Client, type Entry, type Filter, GreaterThanEqualsFilter } from "ldapts";
+import { defined } from "../../domain/defined.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { personOfEntry, valuesOf } from "./directory-entry.ts";
 import { readGroups } from "./directory-groups.ts";
@@ -87,7 +88,7 @@ async function positionOf(client: Client, { preset }: DirectoryOptions): Promise
   const { searchEntries } = await client.search("", { scope: "base", attributes: ["dnsHostName", "highestCommittedUSN"] });
   const [root] = searchEntries;
   const usn = root && valuesOf(root, "highestCommittedUSN")[0];
-  return { server: (root && valuesOf(root, "dnsHostName")[0]) ?? "", ...(usn === undefined ? {} : { usn }) };
+  return { server: (root && valuesOf(root, "dnsHostName")[0]) ?? "", ...defined({ usn }) };
 }
 
 /** undefined: this server cannot tell, and everybody is read. Each domain controller has a count of its own. */

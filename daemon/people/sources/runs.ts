@@ -3,6 +3,7 @@
 import { createHash } from "node:crypto";
 import type { Accounting } from "../../accounting.ts";
 import type { Actor } from "../../domain/actor.ts";
+import { defined } from "../../domain/defined.ts";
 import type { BoxId, CommandId, SourceName, UserId } from "../../domain/ids.ts";
 import type { Money } from "../../domain/money.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
@@ -227,7 +228,7 @@ export class SourceRuns {
     if (isSupann(source)) await this.#giveTitles(by, source.name, titles);
     return {
       counts,
-      ...(marker === undefined ? {} : { marker }),
+      ...defined({ marker }),
       ...(waits ? { awaits: leaving.length } : {}),
       ...(leavers > 0 && !waits ? { confirmed: true } : {}),
     };
@@ -265,7 +266,7 @@ export class SourceRuns {
     const known = new Map<string, KnownPerson>();
     const units = new SourceUnits();
     for (let after: UserId | undefined; ; ) {
-      const users = accounting.ask({ name: "users-after", limit: lookedAtAtOnce, ...(after === undefined ? {} : { after }) });
+      const users = accounting.ask({ name: "users-after", limit: lookedAtAtOnce, ...defined({ after }) });
       for (const user of users) {
         const { id, login, name, sources, closed, leavingSince } = user;
         const mine = sources?.find((each) => each.name === source);

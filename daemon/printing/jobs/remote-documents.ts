@@ -2,6 +2,7 @@
 // it, once that one has recorded the hand-over (`test/models/hand-over.ts`). Where it does not answer, a second copy is printed, if there
 // is one. Nothing goes to a printer before the whole document is here and matches its hash.
 import type { Accounting } from "../../accounting.ts";
+import { defined } from "../../domain/defined.ts";
 import type { BoxId, JobId, ReservationId } from "../../domain/ids.ts";
 import type { Job } from "../../domain/job.ts";
 import { isRefusal } from "../../domain/refusal.ts";
@@ -125,7 +126,7 @@ export class Documents {
       one === box || (accounting.ask({ name: "box", id: one })?.removed === undefined && seen(one)?.silent !== true);
     if (isThere(spoolBox) || (copy !== undefined && isThere(copy))) return undefined;
     const at = seen(spoolBox)?.at;
-    return { box: accounting.ask({ name: "box", id: spoolBox })?.name ?? "", ...(at === undefined ? {} : { seenAt: at }) };
+    return { box: accounting.ask({ name: "box", id: spoolBox })?.name ?? "", ...defined({ seenAt: at }) };
   }
 
   /** The document is here, whole and the right one, when it resolves. Throws Fault document-elsewhere: nothing was sent, nothing will be. */
@@ -282,5 +283,4 @@ const sayOf = (error: unknown): string => (error instanceof Error ? error.messag
 
 const problem = (status: number, code: string, sentence: string) => ({ status, body: { code, problem: sentence } });
 
-const elsewhere = (why: string, cause?: unknown): Fault =>
-  new Fault("document-elsewhere", why, { retry: "later", ...(cause === undefined ? {} : { cause }) });
+const elsewhere = (why: string, cause?: unknown): Fault => new Fault("document-elsewhere", why, { retry: "later", ...defined({ cause }) });

@@ -1,5 +1,6 @@
 // Alerts of printers and boxes, which several boxes may see at once: one row of the ledger when the first sees it, one when none does.
 import { type Alert, type AlertDevice, isSameAlert, type OpenAlert } from "../../domain/alert.ts";
+import { defined } from "../../domain/defined.ts";
 import type { Command } from "../commands.ts";
 import { keys } from "../keys.ts";
 import type { View } from "../view.ts";
@@ -19,7 +20,7 @@ export function reportAlert(command: Command<"report-alert">, view: View): { don
   // Clocks of boxes differ a little: nothing begins or ends later than now.
   const since = before?.since ?? Math.min(command.since, view.at);
   const { cause, supply, keywords } = before ?? command;
-  const facts = { cause, ...(supply === undefined ? {} : { supply }), ...(keywords === undefined ? {} : { keywords }) };
+  const facts = { cause, ...defined({ supply, keywords }) };
   const append = (times: Pick<Alert, "since" | "until">): void =>
     void view.append(command.id, { kind: "alert", by: { kind: "box", name: box }, device, ...facts, ...times, legs: [] });
   const seeing = (before?.boxes ?? []).filter((each) => each !== box && !view.get(keys.box(each))?.removed);

@@ -110,12 +110,7 @@ export function reportBox(command: Command<"report-box">, view: View, stamp: Sta
   if (command.issuer !== undefined) issues(view, command.box, command.issuer);
   const said: BoxRecord = {
     ...shown(stamp.box === command.box ? heard(before, stamp.at) : before, shows),
-    ...(boxName === undefined ? {} : { name: boxName }),
-    ...(addresses === undefined ? {} : { addresses }),
-    ...(version === undefined ? {} : { version }),
-    ...(level === undefined ? {} : { level }),
-    ...(overdraft === undefined ? {} : { overdraft }),
-    ...(command.erasedUpTo === undefined ? {} : { erasedUpTo: command.erasedUpTo }),
+    ...defined({ name: boxName, addresses, version, level, overdraft, erasedUpTo: command.erasedUpTo }),
     ...(command.keys === undefined ? {} : { keys: { ...command.keys, ...before.keys } }),
     ...(renewed === undefined ? {} : certified(before, renewed)),
   };

@@ -1,6 +1,7 @@
 // Print rules and a printer's hours at a copier: whether a person may copy there, and for which activity. Only rules that can be judged by a
 // copy count: those that look at a queue, a format, a title or both sides concern documents.
 import type { Copier } from "../../domain/copier.ts";
+import { defined } from "../../domain/defined.ts";
 import { plainTicket, type Tally } from "../../domain/document.ts";
 import { isWithin, localTime } from "../../domain/hours.ts";
 import type { PrinterName, QueueName } from "../../domain/ids.ts";
@@ -49,12 +50,12 @@ export function judgeCopies(view: Pick<View, "get">, { copier, user, own, sides,
   const copied = {
     ...{ title: "", queue: "" as QueueName, printer: copier.printer ?? (copier.name as string as PrinterName) },
     ...{ login: user.login, groups: user.groups ?? [], facts: { copiesInside: 1, pages: "", engine: "" }, ticket: plainTicket },
-    ...(user.department === undefined ? {} : { department: user.department }),
+    ...defined({ department: user.department }),
   };
   const { refused, ticket, activity } = runRules(rules, copied, localTime(at, book.zone), { priced: () => quote, can: () => true });
   // A copier cannot turn colours into black: where a rule would, copies in colour are refused.
   const allowed = isOpen && !refused;
-  return { allowed, allowsColor: allowed && ticket.color !== "monochrome", ...(activity === undefined ? {} : { activity }) };
+  return { allowed, allowsColor: allowed && ticket.color !== "monochrome", ...defined({ activity }) };
 }
 
 /** Says whether the printer that is the same machine may be used at this time. */

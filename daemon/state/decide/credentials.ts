@@ -1,4 +1,5 @@
 // Credentials: cards, codes, personal queue URIs. Numbers and codes arrive here only as keyed hashes.
+import { defined } from "../../domain/defined.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { codeDigits, codeDigitsToSet, isAdministrator, isCardValid, isPresent, type User } from "../../domain/user.ts";
 import type { Command } from "../commands.ts";
@@ -36,8 +37,7 @@ export function addCard(command: Command<"add-card">, view: View, stamp: Stamp):
   const { endsAt: _former, ...kept } = isOwn ? holder : {};
   view.put(keys.card(index), {
     ...{ ...kept, user: user.id, addedAt: stamp.at },
-    ...(ends === undefined ? {} : { ends }),
-    ...(endsAt === undefined ? {} : { endsAt }),
+    ...defined({ ends, endsAt }),
   });
   audit(view, command, "card added", user.login);
   return changed;
@@ -101,7 +101,7 @@ export function openSession(command: Command<"open-session">, view: View, stamp:
   if (oldest !== undefined && view.get(keys.session(oldest))?.user === user.id) view.delete(keys.session(oldest));
   const seen = { createdAt: stamp.at, seenAt: stamp.at, address, agent: agent.slice(0, longestAgent) };
   const stay = {
-    ...(user.returns === undefined ? {} : { returns: user.returns }),
+    ...defined({ returns: user.returns }),
     ...(observes(view, stamp) ? { onlyAt: stamp.box } : {}),
   };
   view.put(keys.session(id), { id, user: user.id, ...seen, ...origin, ...stay });
@@ -141,7 +141,7 @@ export function addQueueToken(command: Command<"add-queue-token">, view: View, s
   if ("refused" in user) return user;
   const { hash: id, queue, device } = command;
   if (!view.get(keys.queue(queue))) return refuse("no-such-thing", { kind: "queue", name: queue });
-  view.put(keys.token(id), { id, user: user.id, queue, ...(device === undefined ? {} : { device }), createdAt: stamp.at });
+  view.put(keys.token(id), { id, user: user.id, queue, ...defined({ device }), createdAt: stamp.at });
   audit(view, command, "personal queue made", user.login);
   return done;
 }

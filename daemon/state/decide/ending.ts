@@ -1,4 +1,5 @@
 // Ends a job: its record leaves the state, and one row of the ledger stays for ever.
+import { defined } from "../../domain/defined.ts";
 import { type CommandId, type JobId, type ReservationId, rowId } from "../../domain/ids.ts";
 import { copiesOf, impressionsInCopy, type SizeClass } from "../../domain/document.ts";
 import { type Job, unexplained } from "../../domain/job.ts";
@@ -68,9 +69,7 @@ export function endJob(view: View, ending: Ending): void {
     charged: money(0),
     ...(printed ? {} : spared(job)),
     ...(owner ? { user: owner.id, login: owner.login } : {}),
-    ...(job.activity === undefined ? {} : { activity: job.activity }),
-    ...(job.fields === undefined ? {} : { fields: job.fields }),
-    ...(reason === undefined ? {} : { reason }),
+    ...defined({ activity: job.activity, fields: job.fields, reason }),
     ...printed,
     ...(levelOf(view.get(keys.meta)) >= reportedFrom ? { report: reportOf(view, owner, ending) } : {}),
   });
@@ -78,7 +77,7 @@ export function endJob(view: View, ending: Ending): void {
   if (job.order !== undefined && !printed) endOrderOf(view, job);
   // The print room tells of its orders.
   if (owner && job.order === undefined && !ending.isSilent)
-    tellEnd(view, owner, { job, ended, by, ...(reason === undefined ? {} : { reason }), ...(printed ? { printed } : {}) });
+    tellEnd(view, owner, { job, ended, by, ...defined({ reason }), ...(printed ? { printed } : {}) });
 }
 
 function reportOf(view: View, owner: User | undefined, ending: Ending): JobReport {
@@ -92,11 +91,11 @@ function reportOf(view: View, owner: User | undefined, ending: Ending): JobRepor
     sides[size] = color ? [mono, colored + count] : [mono + count, colored];
   }
   return {
-    ...(owner?.department === undefined ? {} : { department: owner.department }),
+    ...defined({ department: owner?.department }),
     groups: owner?.groups ?? [],
     ...(owner?.visit === undefined ? {} : { visit: true }),
     ...(document ? { format: document.format } : {}),
-    ...(source === undefined ? {} : { source }),
+    ...defined({ source }),
     sides,
     twoSided: Math.max(0, impressions - sheets),
     ...(saved && Object.keys(saved).length > 0 ? { saved } : {}),

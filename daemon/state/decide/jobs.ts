@@ -1,6 +1,7 @@
 // Jobs while they wait: accepted, inspected, changed, claimed, assigned, canceled.
 import { mayUndo } from "../../domain/actor.ts";
 import { loggedNumber } from "../../domain/box.ts";
+import { defined } from "../../domain/defined.ts";
 import { atLeast, isHeld, isLeaving, isUnowned, type Job, waitingReasons } from "../../domain/job.ts";
 import { asAsked, mostCopies, type Ticket } from "../../domain/document.ts";
 import { refusesValues, withValues } from "../../domain/job-field.ts";
@@ -76,7 +77,7 @@ export function changeJob(command: Command<"change-job">, view: View): Job | Ref
     ticket: command.ticket ?? job.ticket,
     heldByClient: command.heldByClient ?? job.heldByClient,
     title: command.title ?? job.title,
-    ...(command.activity === undefined ? {} : { activity: command.activity }),
+    ...defined({ activity: command.activity }),
     ...(command.fields ? { fields: withValues(job.fields, command.fields) } : {}),
     ...(agreed ? { agreed } : {}),
   });

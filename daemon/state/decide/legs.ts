@@ -1,5 +1,6 @@
 // Legs and names of the ledger's rows.
 import type { Account } from "../../domain/account.ts";
+import { defined } from "../../domain/defined.ts";
 import type { AccountId } from "../../domain/ids.ts";
 import type { Leg, MoneyRow } from "../../domain/ledger.ts";
 import type { Money } from "../../domain/money.ts";
@@ -20,5 +21,5 @@ export const contraLeg = (account: AccountId, amount: Money): Leg => ({ account,
 export const whose = (user: User): Pick<MoneyRow, "user" | "login" | "department"> => ({
   user: user.id,
   login: user.login,
-  ...(user.department === undefined ? {} : { department: user.department }),
+  ...defined({ department: user.department }),
 });

@@ -1,6 +1,7 @@
 // Money that is set aside for orders of the print room: freed when an order is canceled, charged when it is printed.
 import { assert } from "../../domain/bug.ts";
 import { capture } from "../../domain/account.ts";
+import { defined } from "../../domain/defined.ts";
 import { takenFromGrants } from "../../domain/grant.ts";
 import { type CommandId, type JobId, revenue, type ReservationId, userAccount } from "../../domain/ids.ts";
 import type { Job } from "../../domain/job.ts";
@@ -24,7 +25,7 @@ export function putOrder(view: View, before: PrintRoomOrder, state: OrderState):
   if (!user || user.closed || !told.has(state)) return order;
   const { id, title, price, answer = "" } = order;
   const facts = { order: state, ...(answer === "" ? {} : { answer }) };
-  tellSurely(view, user, "printed", { id: `order ${id} ${state}`, title, facts, ...(price === undefined ? {} : { amount: price }) });
+  tellSurely(view, user, "printed", { id: `order ${id} ${state}`, title, facts, ...defined({ amount: price }) });
   return order;
 }
 

@@ -1,5 +1,6 @@
 // Credit that leaves an account in another way than by printing: paid out in money, or given to somebody else.
 import { ownMoney } from "../../domain/account.ts";
+import { defined } from "../../domain/defined.ts";
 import { payouts, transfers, userAccount } from "../../domain/ids.ts";
 import { type Money, money } from "../../domain/money.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
@@ -14,7 +15,7 @@ type MovementCommand = Pick<Command<"adjust">, "by" | "id" | "user" | "reason">;
 const moving = ({ by, id, user, reason }: MovementCommand, amount: Money): Command<"adjust"> => ({
   name: "adjust",
   ...{ by, user, reason, amount },
-  ...(id === undefined ? {} : { id }),
+  ...defined({ id }),
 });
 
 /** Refuses more than a person's own money, limited or not: what the place gave them stays here. */

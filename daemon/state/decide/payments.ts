@@ -1,5 +1,6 @@
 // Payments on the web: contracts with providers, and payments that are begun, credited, and taken back by their provider.
 import { type Account, left, owing, post } from "../../domain/account.ts";
+import { defined } from "../../domain/defined.ts";
 import { creditOf, online, reversalOf, userAccount } from "../../domain/ids.ts";
 import type { MoneyRow } from "../../domain/ledger.ts";
 import { type Money, money } from "../../domain/money.ts";
@@ -58,7 +59,7 @@ export function changePayment({ payment: id, change }: Command<"change-payment">
   const before = view.get(keys.payment(id));
   if (!before || (change.state === "paid" && before.mode === "live")) return noPayment(id);
   const { page, ...after } = { ...before, ...change };
-  const changed: Payment = isEnded(after.state) ? { endedAt: at, ...after } : { ...after, ...(page === undefined ? {} : { page }) };
+  const changed: Payment = isEnded(after.state) ? { endedAt: at, ...after } : { ...after, ...defined({ page }) };
   view.put(keys.payment(id), changed);
   return changed;
 }

@@ -1,5 +1,6 @@
 // Decides whether a job may be printed at a printer, who pays, and how much. The price that is shown and the reservation use the same
 // checks in the same order, which is the precedence of refusals.
+import { defined } from "../../domain/defined.ts";
 import type { Money } from "../../domain/money.ts";
 import { judgeRight, keepsColor } from "../../domain/right.ts";
 import { type Engine, wayToPrint } from "../../domain/conversion.ts";
@@ -89,7 +90,7 @@ export function priceRelease(
     ...{ ticket: way.ticket, facts, profile: own, queue },
     quote: ruled.applied.length === 0 ? total : withRules(total, ruled, asked, priced),
     ...(payer ? { payer } : {}),
-    ...(activity === undefined ? {} : { activity }),
+    ...defined({ activity }),
   };
 }
 

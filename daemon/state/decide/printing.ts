@@ -1,4 +1,5 @@
 // Printers, queues, prices and terminals, as the operator sets them up. Each change raises /q/config, which every priced decision compares.
+import { defined } from "../../domain/defined.ts";
 import { isName, type PriceName } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { zero } from "../../domain/money.ts";
@@ -69,7 +70,7 @@ export function setPrinter(command: Command<"set-printer">, view: View): Printin
     version: isSame ? (before?.version ?? 1) : nextVersion(before),
     ...own,
     ...(snmp === "none" ? {} : { snmp }),
-    ...(open === undefined ? {} : { open }),
+    ...defined({ open }),
   });
   return changed(view, command, "printer set", command.printer, command.uri);
 }

@@ -1,4 +1,5 @@
 // Services where people sign in, their answers, and second factors.
+import { defined } from "../../domain/defined.ts";
 import { type IdentityProvider, rememberedMs, type SecondFactor, signInMs } from "../../domain/identity-provider.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { BrowserSession, User } from "../../domain/user.ts";
@@ -52,7 +53,7 @@ export function useSignIn(
   const { provider, ticket, user: _user, ticket: _ticket, ...rest } = answer;
   // The rest keeps the answer from coming again, and names nobody.
   view.put(keys.signIn(id), { ...rest, provider, named: "", used: true });
-  return { provider, ...(ticket === undefined ? {} : { ticket }) };
+  return { provider, ...defined({ ticket }) };
 }
 
 export function setSecondFactor(command: Command<"set-second-factor">, view: View, { at }: Stamp): { done: true } | Refusal {

@@ -1,4 +1,5 @@
 // Refunds that people ask for, and the decisions about them: a yes refunds the charge in the same transaction.
+import { defined } from "../../domain/defined.ts";
 import { refundOf } from "../../domain/ids.ts";
 import type { RefundRequest } from "../../domain/payment.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
@@ -30,12 +31,11 @@ export function decideRefund(command: Command<"decide-refund">, view: View, stam
     const refused = refundOnce(given, view, stamp, past);
     if (refused) return refused;
   }
-  const decision = { amount, ...(pages === undefined ? {} : { pages }), reason, by: by.name, at: stamp.at };
+  const decision = { amount, ...defined({ pages }), reason, by: by.name, at: stamp.at };
   const decided: RefundRequest = { ...request, decision };
   view.put(keys.refundRequest(reservation), decided);
   const facts = { decision: amount > 0 ? "given" : "refused", reason };
-  if (!user.closed)
-    tellSurely(view, user, "refunded", { id: `refund ${reservation}`, refunded: amount, facts, ...(title === undefined ? {} : { title }) });
+  if (!user.closed) tellSurely(view, user, "refunded", { id: `refund ${reservation}`, refunded: amount, facts, ...defined({ title }) });
   return decided;
 }
 

@@ -78,7 +78,7 @@ export function reserveJob(command: Command<"reserve">, view: View, stamp: Stamp
     reservation: id,
     printer: command.printer,
     ticket,
-    ...(priced.activity === undefined ? {} : { activity: priced.activity }),
+    ...defined({ activity: priced.activity }),
   });
   return { id, holds, quote: priced.quote };
 }

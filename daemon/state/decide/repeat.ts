@@ -1,4 +1,5 @@
 // Answers a command that is repeated after its receipt was trimmed: from the rows that it left in the ledger, without doing it again.
+import { defined } from "../../domain/defined.ts";
 import type { CommandId } from "../../domain/ids.ts";
 import { isMoneyRow, type MoneyRow, type Row } from "../../domain/ledger.ts";
 import { money } from "../../domain/money.ts";
@@ -19,7 +20,7 @@ export function answerOfPast(command: Command, rows: readonly Row[]): Outcome | 
   if (!isMoneyRow(row) || !isSame(command, row)) return refuse("command-conflict");
   return {
     balance: money(row.legs[0]?.balance ?? 0),
-    ...(row.till?.receipt === undefined ? {} : { receipt: row.till.receipt }),
+    ...defined({ receipt: row.till?.receipt }),
     ...(row.voucher === undefined ? {} : { amount: money(row.legs[0]?.amount ?? 0) }),
   } as Outcome;
 }

@@ -1,4 +1,5 @@
 // Access rights and print rules: set by administrators, applied to each release before it is priced.
+import { defined } from "../../domain/defined.ts";
 import { isWithin, localTime } from "../../domain/hours.ts";
 import type { Job } from "../../domain/job.ts";
 import type { Printer } from "../../domain/printing.ts";
@@ -97,7 +98,7 @@ export function ruledQuote({ applied, asks, suggested }: RuleOutcome): RuledQuot
   return {
     ...{ rules: applied.map(({ id }) => id), becomes },
     ...(asks ? { asks: asks.message ?? "" } : {}),
-    ...(suggested === undefined ? {} : { suggested }),
+    ...defined({ suggested }),
   };
 }
 
@@ -116,7 +117,7 @@ export function applyRules(view: Pick<View, "get" | "at">, { job, facts, user, p
   const ruled: RuledJob = {
     ...{ title: job.title, queue: job.queue, printer: printer.name, groups: user?.groups ?? [], facts, ticket },
     ...(user ? { login: user.login } : {}),
-    ...(user?.department === undefined ? {} : { department: user.department }),
+    ...defined({ department: user?.department }),
     ...(job.document ? { format: job.document.format } : {}),
   };
   return runRules(book.rules, ruled, localTime(view.at, book.zone), at);

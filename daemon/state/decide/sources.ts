@@ -1,5 +1,6 @@
 // Sources of people: directories and lists, their runs, and the people whom they bring, change and take away.
 import { left, openAccount } from "../../domain/account.ts";
+import { defined } from "../../domain/defined.ts";
 import { type SourceName, userAccount } from "../../domain/ids.ts";
 import { isLogin, loginOf } from "../../domain/login.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
@@ -195,7 +196,7 @@ function cardsAfter(view: View, { source, cards }: Command<"sync-person">, user:
       continue;
     }
     all.push(index);
-    view.put(keys.card(index), { user: user.id, addedAt: at, ...(ends === undefined ? {} : { ends }) });
+    view.put(keys.card(index), { user: user.id, addedAt: at, ...defined({ ends }) });
   }
   return { all, given: all.filter((card) => wanted.has(card)), taken };
 }

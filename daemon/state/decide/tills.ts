@@ -192,7 +192,7 @@ function appendLine(view: View, act: string, by: Actor, line: TillLine, { agains
     ...defined({ user: userOf(view, by)?.id }),
     login: by.name,
     till: line,
-    ...(reason === undefined ? {} : { reason }),
+    ...defined({ reason }),
   });
 }
 

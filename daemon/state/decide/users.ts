@@ -1,5 +1,6 @@
 // Users: added, changed, closed; and the tries that lock them.
 import { left, openAccount } from "../../domain/account.ts";
+import { defined } from "../../domain/defined.ts";
 import { userAccount } from "../../domain/ids.ts";
 import { isHeld } from "../../domain/job.ts";
 import { money } from "../../domain/money.ts";
@@ -43,7 +44,7 @@ export function claimBox(command: Command<"claim-box">, view: View, stamp: Stamp
     limited: false,
     password,
     roles: ["administrator"],
-    ...(language === undefined ? {} : { language }),
+    ...defined({ language }),
   });
   if ("refused" in user) return user;
   view.put(keys.claim, { user: user.id, at: stamp.at });
@@ -61,8 +62,7 @@ export function addUser(command: Command<"add-user">, view: View): User | Refusa
   const later = withoutEmpty<Partial<User>>({ comment, homeFolder, activities, asksActivity, site, kind, endsAt });
   if (Object.keys(later).length > 0 && levelOf(view.get(keys.meta)) < profiledFrom) return refuse("upgrade-under-way");
   const more = {
-    ...(department === undefined ? {} : { department }),
-    ...(groups === undefined ? {} : { groups }),
+    ...defined({ department, groups }),
     ...(email ? { email, enteredEmail: email } : {}),
     ...later,
   };
@@ -247,7 +247,6 @@ export function audit(view: View, command: Command, act: string, subject: string
     act,
     subject,
     by: command.by,
-    ...(detail === undefined ? {} : { detail }),
-    ...(reason === undefined ? {} : { reason }),
+    ...defined({ detail, reason }),
   });
 }

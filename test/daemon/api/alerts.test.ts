@@ -6,6 +6,7 @@ import { reportHandlers } from "../../../daemon/api/reports.ts";
 import type { Deps } from "../../../daemon/api/deps.ts";
 import { alerts, deviceAlerts } from "../../../daemon/books/alerts.ts";
 import { BooksFile } from "../../../daemon/books/books.ts";
+import { defined } from "../../../daemon/domain/defined.ts";
 import type { AlertRow } from "../../../daemon/domain/ledger.ts";
 import type { BoxId, CommandId } from "../../../daemon/domain/ids.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
@@ -88,7 +89,7 @@ test("a printer that two boxes miss is offline once, until both have it again", 
   const told = (by: BoxId, id: string, until?: number): void =>
     void fake.world.must({
       ...{ name: "report-alert", by: byBox, box: by, id: id as CommandId, device: { kind: "printer", name: "hall" } },
-      ...{ cause: "offline", since: clock.now(), ...(until === undefined ? {} : { until }) },
+      ...{ cause: "offline", since: clock.now(), ...defined({ until }) },
     });
   told(box, "a1");
   told(other, "a2");

@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { myJobHandlers } from "../../../daemon/api/my-jobs.ts";
 import { isOnSite } from "../../../daemon/api/on-site.ts";
 import { isShownNow, presenceCode } from "../../../daemon/api/presence-code.ts";
+import { defined } from "../../../daemon/domain/defined.ts";
 import type { PrinterName, UserId } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import { isRefusal, refuse } from "../../../daemon/domain/refusal.ts";
@@ -42,7 +43,7 @@ test("from outside the site's network a document is printed with the code on the
   const me = world.must({ name: "add-user", by, user: ann, login: "ann", displayName: "Ann", limited: false });
   const release = async (address: string, code?: string): Promise<unknown> => {
     const { id } = hold("letter", ann);
-    const body = { printer: hall, shown: 1000, ...(code === undefined ? {} : { code }) };
+    const body = { printer: hall, shown: 1000, ...defined({ code }) };
     const call = { me, params: { job: { id } }, body, by: { kind: "user", name: "ann" }, id: `c-${id}`, browser: { address } };
     const answer = await myJobHandlers["POST /api/v1/me/jobs/{job}/release"](deps, call as never);
     return isRefusal(answer) ? answer : "printed";

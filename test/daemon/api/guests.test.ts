@@ -1,6 +1,7 @@
 // Tests guests and lent cards: they open what they should until their end, and nothing from then on.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { defined } from "../../../daemon/domain/defined.ts";
 import { closeEnded } from "../../../daemon/people/closing.ts";
 import { fakeBox } from "../../fakes/api-box.ts";
 import { ManualClock } from "../../fakes/clock.ts";
@@ -44,7 +45,7 @@ test("a lent card belongs to its holder until its end, and may then be given to 
   await using it = await served(undefined, fakeBox(clock));
   for (const login of ["ann", "bob"]) await ask(it.socket, "POST", "/api/v1/users", { body: { login } });
   const give = (login: string, endsAt?: number) =>
-    ask(it.socket, "POST", `/api/v1/users/${login}/cards`, { body: { number: "C0FFEE", ...(endsAt === undefined ? {} : { endsAt }) } });
+    ask(it.socket, "POST", `/api/v1/users/${login}/cards`, { body: { number: "C0FFEE", ...defined({ endsAt }) } });
   const indexes = [it.box.deps.secrets.cardIndex("C0FFEE")];
   const holder = () => it.box.deps.accounting.ask({ name: "user-by-card", indexes })?.login;
   const endsAt = clock.now() + hour;

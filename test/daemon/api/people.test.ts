@@ -1,6 +1,7 @@
 // Tests browsers: signing in and out, the reach of a user's own routes, and requests from pages of another site.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { defined } from "../../../daemon/domain/defined.ts";
 import type { UserId } from "../../../daemon/domain/ids.ts";
 import type { User } from "../../../daemon/domain/user.ts";
 import { ask, browser, cookieOf, type Endpoint, furnished, screenOf, type ServedBox } from "./asking.ts";
@@ -68,7 +69,7 @@ test("without the page's own word nothing is changed: another site has the cooki
   const job = it.box.hold("Essay", userOf(it, "ann"));
   for (const csrf of [undefined, "", "0".repeat(64)]) {
     const { "quoin-csrf": _, ...headers } = door.headers ?? {};
-    const other: Endpoint = { url: it.api.addresses.http, headers: { ...headers, ...(csrf === undefined ? {} : { "quoin-csrf": csrf }) } };
+    const other: Endpoint = { url: it.api.addresses.http, headers: { ...headers, ...defined({ "quoin-csrf": csrf }) } };
     const heard = await ask(other, "DELETE", `/api/v1/me/jobs/${job.id}`);
     assert.deepEqual([heard.status, heard.json.code], [403, "stale-page"]);
     assert.equal((await ask(other, "GET", "/api/v1/me")).status, 200, "reading changes nothing");

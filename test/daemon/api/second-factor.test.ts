@@ -1,6 +1,7 @@
 // Tests two-step sign-in: codes of an app and recovery codes, each of which counts once.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { defined } from "../../../daemon/domain/defined.ts";
 import type { User } from "../../../daemon/domain/user.ts";
 import { byPasswordAlone } from "../../../daemon/people/second-factor.ts";
 import { codeAt, fromBase32, periodAt, toBase32 } from "../../../daemon/people/totp.ts";
@@ -12,7 +13,7 @@ import { ask, browser, type ApiAnswer, type Endpoint, served, type ServedBox } f
 const password = "a long enough secret";
 const signIn = ({ api }: ServedBox, code?: string): Promise<ApiAnswer> =>
   ask({ url: api.addresses.http }, "POST", "/api/v1/session", {
-    body: { login: "ann", password, ...(code === undefined ? {} : { code }) },
+    body: { login: "ann", password, ...defined({ code }) },
   });
 
 /** Code of the app, some periods from now. */

@@ -1,4 +1,5 @@
 // Generates ledgers: balanced rows of a few users, in the order they were made.
+import { defined } from "../../../daemon/domain/defined.ts";
 import {
   adjustments,
   cash,
@@ -53,7 +54,7 @@ export class Ledger {
       charged: money(amount),
       verified: true,
       reservation,
-      ...(review === undefined ? {} : { review }),
+      ...defined({ review }),
       ...more,
     };
     this.rows.push(line);

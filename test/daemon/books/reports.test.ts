@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import readXlsxFile from "read-excel-file/node";
+import { defined } from "../../../daemon/domain/defined.ts";
 import type { JobRow } from "../../../daemon/domain/ledger.ts";
 import type { UserId } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
@@ -49,7 +50,7 @@ const row = (
     ...(known
       ? {
           report: {
-            ...(department === undefined ? {} : { department }),
+            ...defined({ department }),
             ...(saved ? { saved } : {}),
             groups,
             twoSided,

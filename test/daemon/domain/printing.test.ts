@@ -1,6 +1,7 @@
 // Tests the features that a printer lacks for a ticket, and the replacements.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { defined } from "../../../daemon/domain/defined.ts";
 import { type DocumentFormat, type PackedFacts, plainTicket, type Ticket } from "../../../daemon/domain/document.ts";
 import { asTold, type Capabilities, lacking } from "../../../daemon/domain/printing.ts";
 
@@ -81,7 +82,7 @@ test("of A4 and Letter a printer is told the one that lies in it, and of other p
   const [letter, a3] = ["na_letter_8.5x11in", "iso_a3_297x420mm"];
   const stocked = { ...everything, media: [a4.media ?? "", letter, a3], mediaReady: [a4.media ?? ""] };
   const told = (media: string | undefined, pages: string, able = stocked) =>
-    asTold({ ...plainTicket, ...(media === undefined ? {} : { media }) }, sized(pages), able).media;
+    asTold({ ...plainTicket, ...defined({ media }) }, sized(pages), able).media;
   assert.equal(told(letter, "aa"), a4.media);
   assert.equal(told(letter, "aa", { ...stocked, mediaReady: [a4.media ?? "", letter] }), letter);
   assert.equal(told(letter, "aa", { ...stocked, mediaReady: [a3] }), letter, "nothing that could stand in for it lies there");

@@ -1,6 +1,7 @@
 // A small IPP client for tests: one request over node:http with our own codec, from any loopback address.
 import { request as plainRequest } from "node:http";
 import { request as secureRequest } from "node:https";
+import { defined } from "../../../daemon/domain/defined.ts";
 import { attribute, groupsOf, languageOf, nameValue, numberOf, uri } from "../../../daemon/ipp/protocol/build.ts";
 import { decode, encode } from "../../../daemon/ipp/protocol/codec.ts";
 import { type Attribute, type Group, type Message, tags } from "../../../daemon/ipp/protocol/message.ts";
@@ -90,7 +91,7 @@ export function post(
       path,
       method: "POST",
       headers: { "content-type": "application/ipp", ...headers },
-      ...(from === undefined ? {} : { localAddress: from }),
+      ...defined({ localAddress: from }),
       rejectUnauthorized: false,
       agent: false as const,
     };

@@ -1,5 +1,6 @@
 // A print service in memory: users, queues and jobs in plain maps, documents read to their end and kept. For tests of the IPP server alone.
 import { Readable } from "node:stream";
+import { defined } from "../../../daemon/domain/defined.ts";
 import type { Command, CommandName, Outcome } from "../../../daemon/state/commands.ts";
 import type { Answer, Query, QueryName } from "../../../daemon/state/queries.ts";
 import type { DocumentFormat } from "../../../daemon/domain/document.ts";
@@ -73,7 +74,7 @@ export class MemoryService implements PrintService {
       name: printer,
       uri: "folder:/nowhere",
       price: "standard" as PriceName,
-      ...(capabilities === undefined ? {} : { capabilities }),
+      ...defined({ capabilities }),
     });
     const queue: Queue = { name: name as QueueName, mode: "pull", printers: [printer], leastStrength: "named", tell: "held", ...settings };
     this.queues.push(queue);
@@ -247,7 +248,7 @@ export class MemoryService implements PrintService {
       createdAt: this.#now++,
       heldByClient,
       ...alongWith(more),
-      ...(password === undefined ? {} : { pin: password }),
+      ...defined({ pin: password }),
     };
   }
 

@@ -1,4 +1,5 @@
 // A box's journal in memory, as it is written while cut off, one entry behind the other.
+import { defined } from "../../../daemon/domain/defined.ts";
 import type { BoxId, CommandId, JobId, ReservationId, UserId } from "../../../daemon/domain/ids.ts";
 import { journalledReservation, reservationId, userAccount } from "../../../daemon/domain/ids.ts";
 import { type Money, money } from "../../../daemon/domain/money.ts";
@@ -48,7 +49,7 @@ export class Chain {
     const holds = made.holds.map((hold) => ({
       ...hold,
       ...(allowance ? { allowance: this.epoch } : {}),
-      ...(owed === undefined ? {} : { owed }),
+      ...defined({ owed }),
     }));
     const reservation = { ...made, holds };
     const instead = reservationId(made.job, this.box, this.epoch, made.attempt);

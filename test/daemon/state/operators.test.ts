@@ -1,6 +1,7 @@
 // Tests what operators may do to whom, judged from the records of who asks and of the person concerned.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { defined } from "../../../daemon/domain/defined.ts";
 import type { CommandId, JobId, PriceName, UserId } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import type { Refusal } from "../../../daemon/domain/refusal.ts";
@@ -79,7 +80,7 @@ test("for a site's manager, people of other sites do not exist", () => {
   assert.equal(refusal(world, moved), "bad-input", "nobody is sent away");
   const added = (login: string, site?: string): Command => ({
     ...{ name: "add-user", by: as("paul"), user: `u-${login}` as UserId, login, displayName: login, limited: true },
-    ...(site === undefined ? {} : { site }),
+    ...defined({ site }),
   });
   assert.equal(refusal(world, added("eve", "paris")), "bad-input");
   assert.equal(refusal(world, added("eve", "lyon")), "done");
@@ -141,7 +142,7 @@ test("those who answer for a site change its printers, and no others", () => {
   staff(world, "theo", ["technician"], { sites: ["lyon"] });
   const set = (login: string, printer: string, site?: string): Command => ({
     ...{ name: "set-printer", by: as(login), printer: printer as typeof hall, uri: "folder:/paper/x" },
-    ...(site === undefined ? {} : { site }),
+    ...defined({ site }),
   });
   assert.equal(refusal(world, set("theo", hall)), "no-such-thing", "a printer without a site is everybody's");
   world.must(set("api", hall, "lyon"));

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
 import { openAccount } from "../../../daemon/domain/account.ts";
+import { defined } from "../../../daemon/domain/defined.ts";
 import { userAccount, type UserId } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import { plain, wordsIn } from "../../../daemon/domain/plain.ts";
@@ -28,8 +29,7 @@ const userOf = ({ n, name, department, groups, limited, closed }: SamplePerson):
   release: "default",
   cards: [],
   closed,
-  ...(department === undefined ? {} : { department }),
-  ...(groups === undefined ? {} : { groups }),
+  ...defined({ department, groups }),
 });
 const put = (index: PeopleIndex, someone: SamplePerson): void => {
   const user = userOf(someone);

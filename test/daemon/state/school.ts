@@ -1,4 +1,5 @@
 // A small school for tests: a printer, a queue, prices, Amélie with five euros.
+import { defined } from "../../../daemon/domain/defined.ts";
 import type { DocumentFacts } from "../../../daemon/domain/document.ts";
 import { pack, plainTicket } from "../../../daemon/domain/document.ts";
 import type { Evidence } from "../../../daemon/domain/evidence.ts";
@@ -74,7 +75,7 @@ export const jobOf = (
   number: Number(id.replace(/\D/g, "")) || 1,
   queue: pages,
   title: `title of ${id}`,
-  sender: { strength, named: "amelie", address: "192.0.2.7", ...(user === undefined ? {} : { user }) },
+  sender: { strength, named: "amelie", address: "192.0.2.7", ...defined({ user }) },
   state: "pending-held",
   reasons: ["job-release-wait"],
   ticket: plainTicket,
@@ -90,7 +91,7 @@ export const printed = (impressions: number | undefined, final: Evidence["final"
   source: "paper-log",
   final,
   sent: true,
-  ...(impressions === undefined ? {} : { impressions }),
+  ...defined({ impressions }),
 });
 
 /** The job is taken by the box of this world. */

@@ -1,4 +1,5 @@
 // A state in memory, in place of a store and its executor. Used by tests of decide and by the simulator.
+import { defined } from "../../../daemon/domain/defined.ts";
 import type { BoxId } from "../../../daemon/domain/ids.ts";
 import type { Row } from "../../../daemon/domain/ledger.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
@@ -38,7 +39,7 @@ export class World {
     const stamp = {
       ...{ at: this.now, box: this.from, order: 0 },
       ...(this.skew === 0 ? {} : { skew: this.skew }),
-      ...(this.session === undefined ? {} : { session: this.session }),
+      ...defined({ session: this.session }),
     };
     const view = new View((key) => this.records.get(key) ?? { value: undefined, revision: 0 }, stamp);
     const outcome = decide(command, view, stamp);

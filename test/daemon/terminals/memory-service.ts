@@ -1,6 +1,7 @@
 // A terminal service in memory: real prices and accounts of the domain, printers moved by the test. No store, no spool, no network.
 import assert from "node:assert/strict";
 import { capture, openAccount, post, reserve, spendable, type Account } from "../../../daemon/domain/account.ts";
+import { defined } from "../../../daemon/domain/defined.ts";
 import type { PackedFacts, Ticket } from "../../../daemon/domain/document.ts";
 import { type JobId, type PriceName, type PrinterName, type QueueName, type UserId, userAccount } from "../../../daemon/domain/ids.ts";
 import type { Job } from "../../../daemon/domain/job.ts";
@@ -148,7 +149,7 @@ export class MemoryService implements TerminalService {
     const { suggested, black } = this.rules;
     const isBlackened = black === true && !ticket.asSent && ticket.color !== "monochrome" && facts.pages !== facts.pages.toLowerCase();
     const priced = quote(facts, isBlackened ? { ...ticket, color: "monochrome" } : ticket, profile);
-    const ruled = { rules: ["r"], becomes: isBlackened ? (["black"] as const) : [], ...(suggested === undefined ? {} : { suggested }) };
+    const ruled = { rules: ["r"], becomes: isBlackened ? (["black"] as const) : [], ...defined({ suggested }) };
     return isBlackened || suggested !== undefined ? { ...priced, ruled } : priced;
   }
 
@@ -251,7 +252,7 @@ export class MemoryService implements TerminalService {
           impressions,
           verified: true,
           heldAgain: impressions === 0,
-          ...(review === undefined ? {} : { review }),
+          ...defined({ review }),
         });
         this.#changed(id);
       },

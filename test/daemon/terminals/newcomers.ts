@@ -1,4 +1,5 @@
 // Users, printers and jobs of a service in memory.
+import { defined } from "../../../daemon/domain/defined.ts";
 import { type PackedFacts, plainTicket, type Ticket } from "../../../daemon/domain/document.ts";
 import type { BoxId, JobId, QueueName, TerminalName, UserId } from "../../../daemon/domain/ids.ts";
 import type { Job, IdentityStrength } from "../../../daemon/domain/job.ts";
@@ -67,7 +68,7 @@ export function jobOf(number: number, { owner, title, pages, strength = "proven"
       ...(password === undefined ? (pages === "" ? {} : { facts }) : { problem: "document-password-error" }),
       ...(sentTwice ? { sentTwice } : {}),
     },
-    ...(pin === undefined ? {} : { pin }),
+    ...defined({ pin }),
     spoolBox: "box" as BoxId,
     attempt: 0,
     createdAt: number * 1000,

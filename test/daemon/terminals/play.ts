@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import { neverCutOff } from "../../../daemon/domain/cut-off.ts";
+import { defined } from "../../../daemon/domain/defined.ts";
 import type { PrinterName, QueueName } from "../../../daemon/domain/ids.ts";
 import type { IdentityStrength } from "../../../daemon/domain/job.ts";
 import { neverAsked } from "../../../daemon/domain/printing.ts";
@@ -61,7 +62,7 @@ class Stage {
       this.service.user({
         login: name,
         ...rest,
-        ...(money === undefined ? {} : { credit: money }),
+        ...defined({ credit: money }),
         ...(release ? { release: release as ReleaseMode } : {}),
         titlesHidden: titles === "hidden",
         moreTime: time === "more",
@@ -74,8 +75,7 @@ class Stage {
         pages,
         ...(strength ? { strength: strength as IdentityStrength } : {}),
         ...(only ? { only: only.split(",") } : {}),
-        ...(password === undefined ? {} : { password }),
-        ...(pin === undefined ? {} : { pin }),
+        ...defined({ password, pin }),
       });
     } else if (noun === "credit") this.service.topUp(name, parseMoney(facts["add"] ?? "") ?? assert.fail(line));
     else assert.fail(`no such thing to set: ${line}`);

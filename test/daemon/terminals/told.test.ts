@@ -1,6 +1,7 @@
 // Tests the texts for a printer that is out of reach, or whose result is unknown: the reason, and never more than is known.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { defined } from "../../../daemon/domain/defined.ts";
 import type { PrinterName } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import type { Viewer } from "../../../daemon/terminals/viewer.ts";
@@ -24,7 +25,7 @@ const waiting = (ahead: number | undefined, reasons: readonly string[]): Screen 
   reasons,
   stopping: false,
   progress: "waiting",
-  ...(ahead === undefined ? {} : { ahead }),
+  ...defined({ ahead }),
   ...person,
 });
 

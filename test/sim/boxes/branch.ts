@@ -1,6 +1,7 @@
 // A simulated box in a cluster, in one run after another: the production journal and `daemon/offline/` on simulated disk, link and time.
 // Its printer prints what it was given, whatever becomes of the box.
 import { defaults } from "../../../config/index.ts";
+import { defined } from "../../../daemon/domain/defined.ts";
 import type { Evidence } from "../../../daemon/domain/evidence.ts";
 import type { BoxId, CommandId, JobId, ReservationId, UserId } from "../../../daemon/domain/ids.ts";
 import type { Job } from "../../../daemon/domain/job.ts";
@@ -260,7 +261,7 @@ export class Branch {
     const { time } = this.#town;
     const { life } = this;
     const by = { kind: "box", name: this.box } as const;
-    const evidence: Evidence = { source: "paper-log", final: "aborted", sent: true, ...(out === undefined ? {} : { impressions: out }) };
+    const evidence: Evidence = { source: "paper-log", final: "aborted", sent: true, ...defined({ impressions: out }) };
     const command: Command =
       out === undefined
         ? { name: "void", by, reservation: id, job, reason: "nothing was sent" }

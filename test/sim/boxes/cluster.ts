@@ -1,5 +1,6 @@
 // The deciding box: the production executor on a store in memory, reached over links that lose, double and delay messages.
 import { AmbiguousOutcome, createExecutor, type Executor, type RevisionChanges, StoreUnavailable } from "../../../cluster/index.ts";
+import { defined } from "../../../daemon/domain/defined.ts";
 import type { BoxId } from "../../../daemon/domain/ids.ts";
 import type { ProposalAnswer, Online } from "../../../daemon/offline/copy.ts";
 import { Fault } from "../../../daemon/runtime/faults.ts";
@@ -47,8 +48,7 @@ export class SimCluster {
     this.#executor = createExecutor<SentCommand, Outcome, Omit<Stamp, "box">>({
       store,
       projection: store.projection,
-      decide: ({ box, command, shown }, read, when) =>
-        decide(command, read, { ...when, box, ...(shown === undefined ? {} : { session: shown }) }),
+      decide: ({ box, command, shown }, read, when) => decide(command, read, { ...when, box, ...defined({ session: shown }) }),
       stamp,
     });
     void this.#watch(store);

@@ -7,6 +7,7 @@ import type { ApiKeyView } from "../../../daemon/api/contract/api-keys.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
 import { Copied } from "../../shared/copied.tsx";
+import { defined } from "../../shared/defined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { When } from "../../shared/when.tsx";
@@ -86,7 +87,7 @@ function NewKey() {
   const [scopes, setScopes] = useState<Scope[]>(["read"]);
   const [endsAt, setEnd] = useState<number>();
   const add = useAct(
-    () => ask("POST /api/v1/api-keys", { body: { name, scopes, ...(endsAt === undefined ? {} : { endsAt }) } }),
+    () => ask("POST /api/v1/api-keys", { body: { name, scopes, ...defined({ endsAt }) } }),
     () => setName(""),
   );
   return (

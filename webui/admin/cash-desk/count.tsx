@@ -4,6 +4,7 @@ import { useState } from "react";
 import type { TillView } from "../../../daemon/api/contract/cash-desk.ts";
 import { useMoneyAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
+import { defined } from "../../shared/defined.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -86,7 +87,7 @@ function CountForm({ till }: Pick<Props, "till">) {
   const { mutate, error, isPending } = useMoneyAct((body: Amounts & { left?: number | undefined }, key) =>
     ask("POST /api/v1/tills/{till}/count", {
       params: { till: till.name },
-      body: { ...given(body), ...(body.left === undefined ? {} : { left: body.left }) },
+      body: { ...given(body), ...defined({ left: body.left }) },
       key,
     }),
   );

@@ -6,6 +6,7 @@ import { useState } from "react";
 import type { TillPersonView, TillView } from "../../../daemon/api/contract/cash-desk.ts";
 import { useMoneyAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
+import { defined } from "../../shared/defined.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -196,7 +197,7 @@ function Amount({ till, person, done }: Omit<ChosenProps, "back">) {
             onAmount={setAmount}
             disabled={isPending}
             autoFocus
-            {...(chosen.first === undefined ? {} : { first: chosen.first })}
+            {...defined({ first: chosen.first })}
           />
           {usual.map((each) => (
             <Button

@@ -6,6 +6,7 @@ import type { HandedReceiptView, TillReceiptView, TillView } from "../../../daem
 import { formatPercent, formatTime } from "../../../daemon/words/format.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
+import { defined } from "../../shared/defined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords, useZone } from "../../shared/words.tsx";
 import { Aside } from "../aside.tsx";
@@ -30,7 +31,7 @@ export function LastReceipts({ till }: { readonly till: TillView }) {
   const mail = useAct((payment: string) => ask("POST /api/v1/tills/{till}/receipts", { params, body: { payment, mail: true } }));
   const undo = useAct(
     ({ payment, reason }: { payment: string; reason?: string }) =>
-      ask("POST /api/v1/tills/{till}/reversals", { params, body: { payment, ...(reason === undefined ? {} : { reason }) } }),
+      ask("POST /api/v1/tills/{till}/reversals", { params, body: { payment, ...defined({ reason }) } }),
     () => askReason(undefined),
   );
   return (

@@ -8,6 +8,7 @@ import type { ClientAnswer } from "../../../daemon/api/contract/route.ts";
 import type { VoucherBatchView } from "../../../daemon/api/contract/vouchers.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
+import { defined } from "../../shared/defined.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { sendFile } from "../../shared/send-file.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
@@ -76,7 +77,7 @@ function BatchForm() {
   const [endsAt, setEnd] = useState<number>();
   const make = useAct(() =>
     ask("POST /api/v1/vouchers", {
-      body: { title: title.trim(), amount: amount ?? 0, count: Number(count), ...(endsAt === undefined ? {} : { endsAt }) },
+      body: { title: title.trim(), amount: amount ?? 0, count: Number(count), ...defined({ endsAt }) },
     }),
   );
   if (make.data)

@@ -6,6 +6,7 @@ import type { GrantPlanView } from "../../../daemon/api/contract/grants.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
+import { defined } from "../../shared/defined.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -44,7 +45,7 @@ function PlanForm({ group, plan }: { readonly group: string; readonly plan: Gran
     >
       <Stack gap="sm">
         <Group gap="sm" align="flex-end">
-          <MoneyInput w={160} label={say("grant.amount")} {...(amount === undefined ? {} : { first: amount })} onAmount={setAmount} />
+          <MoneyInput w={160} label={say("grant.amount")} {...defined({ first: amount })} onAmount={setAmount} />
           <Select
             w={160}
             label={say("grant.span")}

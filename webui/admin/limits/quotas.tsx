@@ -6,6 +6,7 @@ import type { QuotaLineView, QuotaView } from "../../../daemon/api/contract/limi
 import { formatDay } from "../../../daemon/words/format.ts";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
+import { defined } from "../../shared/defined.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -113,9 +114,7 @@ function QuotaForm({ kind, name, quota }: QuotaOwnerProps & { readonly quota: Qu
     ask("PUT /api/v1/quotas/{kind}/{name}", {
       params,
       body: {
-        ...(pages === undefined ? {} : { pages }),
-        ...(color === undefined ? {} : { color }),
-        ...(amount === undefined ? {} : { amount }),
+        ...defined({ pages, color, amount }),
         ...{ span, sheets, now, version: quota?.version ?? 0 },
       },
     }),
@@ -133,7 +132,7 @@ function QuotaForm({ kind, name, quota }: QuotaOwnerProps & { readonly quota: Qu
         <SimpleGrid cols={{ base: 1, xs: 2 }} spacing="sm">
           <Count label={say("quota.pages")} value={pages} change={setPages} />
           <Count label={say("quota.color")} value={color} change={setColor} />
-          <MoneyInput label={say("quota.amount")} {...(amount === undefined ? {} : { first: amount })} onAmount={setAmount} />
+          <MoneyInput label={say("quota.amount")} {...defined({ first: amount })} onAmount={setAmount} />
           <Select
             label={say("quota.span")}
             value={span}

@@ -1,6 +1,7 @@
 // Conditions of a print rule: whose document, what kind, where and when. All that are given have to fit.
 import { MultiSelect, NumberInput, Select, SimpleGrid, TagsInput, TextInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
+import { defined } from "../../shared/defined.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { printersAsked } from "../asking.ts";
@@ -61,11 +62,7 @@ export function Conditions({ when, change }: ConditionsProps) {
         onChange={(event) => put("title", event.currentTarget.value === "" ? undefined : event.currentTarget.value)}
         maxLength={200}
       />
-      <MoneyInput
-        label={say("rule.cost-over")}
-        {...(when.costOver === undefined ? {} : { first: when.costOver })}
-        onAmount={(amount) => put("costOver", amount)}
-      />
+      <MoneyInput label={say("rule.cost-over")} {...defined({ first: when.costOver })} onAmount={(amount) => put("costOver", amount)} />
       <Select
         label={say("rule.size")}
         placeholder={say("rule.any")}

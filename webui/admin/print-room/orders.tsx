@@ -6,6 +6,7 @@ import { Link } from "wouter";
 import type { OrderView } from "../../../daemon/api/contract/orders.ts";
 import { useAct, useMoneyAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
+import { defined } from "../../shared/defined.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { State, ProblemNotice } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
@@ -132,7 +133,7 @@ function Quote({ order: { id, price, estimate } }: { readonly order: OrderView }
   );
   return (
     <>
-      <MoneyInput label={say("orders.price")} {...(amount === undefined ? {} : { first: amount })} onAmount={setAmount} />
+      <MoneyInput label={say("orders.price")} {...defined({ first: amount })} onAmount={setAmount} />
       <Textarea
         label={say("orders.answer")}
         value={answer}

@@ -1,5 +1,6 @@
 // Address of what is behind a figure of a report: its jobs, its movements of money, or its faults.
 import type { ReportView } from "../../../daemon/api/contract/reports.ts";
+import { defined } from "../../shared/defined.ts";
 import { jobsBehind } from "../addresses.ts";
 import { reportAt } from "./report-address.ts";
 
@@ -22,7 +23,7 @@ export function addressBehind(
   if (by === "device") {
     const [kind = "", ...name] = row.key.split(" ");
     const device = isTotal ? {} : { [kind]: name.join(" ") };
-    return `${reportAt("alerts")}?${new URLSearchParams({ ...query, ...device, ...(cause === undefined ? {} : { cause }), from, to })}`;
+    return `${reportAt("alerts")}?${new URLSearchParams({ ...query, ...device, ...defined({ cause }), from, to })}`;
   }
   if (by === "transaction") {
     const [kind = ""] = row.key.split(" ");
@@ -30,5 +31,5 @@ export function addressBehind(
   }
   if (!isTotal && row.key === "" && !mayLack.has(by)) return undefined;
   const narrowed = Object.fromEntries(facts.flatMap((fact) => (query[fact] === undefined ? [] : [[fact, query[fact]]])));
-  return jobsBehind({ ...narrowed, ...(isTotal ? {} : { [by]: row.key }), ...(saved === undefined ? {} : { saved }) }, { from, to });
+  return jobsBehind({ ...narrowed, ...(isTotal ? {} : { [by]: row.key }), ...defined({ saved }) }, { from, to });
 }

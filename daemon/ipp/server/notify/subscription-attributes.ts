@@ -1,4 +1,5 @@
 // Reads a group of subscription attributes, or answers the status that says why it cannot be (RFC 3995 §5.3).
+import { defined } from "../../../domain/defined.ts";
 import { find, firstOf, numberOf, textOf, textsOf } from "../../protocol/build.ts";
 import { statuses } from "../../protocol/codes.ts";
 import type { Group } from "../../protocol/message.ts";
@@ -29,7 +30,7 @@ export function readWish(
     ...about,
     events: wanted,
     language: textOf(from, "notify-natural-language") ?? language,
-    ...(lease === undefined ? {} : { lease }),
+    ...defined({ lease }),
     ...(userData instanceof Uint8Array ? { userData: userData.slice(0, mostUserData) } : {}),
   };
 }

@@ -1,4 +1,5 @@
 // Makes subscriptions and answers their notifications (RFC 3995 §11, RFC 3996). Subscriptions and jobs of others stay hidden.
+import { defined } from "../../../domain/defined.ts";
 import { isEnded } from "../../../domain/job.ts";
 import type { Queue } from "../../../domain/printing.ts";
 import { type Answer, ok, say } from "../answer.ts";
@@ -42,7 +43,7 @@ function answerFor(made: readonly Group[], call: Call): Answer {
 /** One group for each that was asked for: its number, or why it is none. A job may bring its subscriptions along. */
 export function subscribe(call: Call, { queueEvents, subscriptions }: IppContext, queue: Queue, job?: number): readonly Group[] {
   const { userAgent } = call.connection;
-  const about = { queue: queue.name, ...(job === undefined ? {} : { job }), ...(userAgent === undefined ? {} : { userAgent }) };
+  const about = { queue: queue.name, ...defined({ job, userAgent }) };
   const made = groupsOf(call.message, tags.subscription).map((each) => {
     const wish = readWish(each, about, call.language);
     const subscription = typeof wish === "number" ? wish : (subscriptions.add(callerOf(call), wish) ?? statuses.tooManySubscriptions);

@@ -3,6 +3,7 @@
 // a key that only this process has.
 import type { Accounting } from "../../../accounting.ts";
 import { enginesFor, type ConversionOrder, type PrintPlan, wayToPrint } from "../../../domain/conversion.ts";
+import { defined } from "../../../domain/defined.ts";
 import { copiesOf, drawnByPrinters } from "../../../domain/document.ts";
 import type { Evidence } from "../../../domain/evidence.ts";
 import type { Log } from "../../../runtime/log.ts";
@@ -41,8 +42,7 @@ export function makeFirst({ accounting, conversion, toPdf, log }: MakingFirst, d
     const made = await conversion.order(order.format, order, {
       ...(told.copies === copies ? {} : { copies }),
       ...(ticket.sides === own ? {} : { sides: ticket.sides }),
-      ...(ticket.media === undefined ? {} : { media: ticket.media }),
-      ...(facts.mediaInside === undefined ? {} : { usualMedia: facts.mediaInside }),
+      ...defined({ media: ticket.media, usualMedia: facts.mediaInside }),
     });
     try {
       return await deliver({ ...order, ticket: told, bytes: made.bytes, document: () => made.read() }, ...rest);

@@ -1,4 +1,5 @@
 // Reads the copies and sides that a document asks for in its own language, and removes them on the way to the printer.
+import { defined } from "../../../domain/defined.ts";
 import { mostCopies, type DocumentCommands, type Sides } from "../../../domain/document.ts";
 import { mediaOf } from "../../printers/drivers/pjl-paper.ts";
 
@@ -29,7 +30,7 @@ export function wishesInPjl(start: Uint8Array): DocumentCommands {
   return {
     ...(copies === undefined ? {} : { copies: possibleCopies(Number(copies)) }),
     ...(said.has("DUPLEX") ? { sides: sidesOf(said.get("DUPLEX") === "ON", said.get("BINDING") === "SHORTEDGE") } : {}),
-    ...(media === undefined ? {} : { media }),
+    ...defined({ media }),
   };
 }
 

@@ -1,4 +1,5 @@
 // Checks an inspector's answer strictly: the inspector has read a stranger's document, which may have taken it over.
+import { defined } from "../../../domain/defined.ts";
 import { type DocumentFacts, mostCopies, type Page, type Sides, type SizeClass } from "../../../domain/document.ts";
 import { type PaperSize, sheets } from "../../../domain/paper.ts";
 import { type Refusal, type RefusalCode, refuse } from "../../../domain/refusal.ts";
@@ -52,7 +53,7 @@ function parseFound(value: unknown, mostPages: number): DocumentFacts | Refusal 
     pages: pages.map(({ color, size }) => ({ color, size })),
     copiesInside: Number(copiesInside),
     ...(sidesInside === undefined ? {} : { sidesInside: sidesInside as Sides }),
-    ...(mediaInside === undefined ? {} : { mediaInside }),
+    ...defined({ mediaInside }),
     ...(across === true ? { across } : {}),
     ...(isSize(odd) ? { odd } : {}),
     ...(estimated === true ? { estimated } : {}),

@@ -4,6 +4,7 @@ import type { ChildProcess } from "node:child_process";
 import { join } from "node:path";
 import type { Writable } from "node:stream";
 import { fileURLToPath } from "node:url";
+import { defined } from "../../../domain/defined.ts";
 import { type DocumentFacts, type DocumentFormat, officeFormats } from "../../../domain/document.ts";
 import type { Refusal } from "../../../domain/refusal.ts";
 import type { Clock } from "../../../runtime/clock.ts";
@@ -226,7 +227,7 @@ class RunningInspector implements Inspector {
       ...(picture ? { picture: picture.page } : {}),
       ...(firstPage ? { firstPage: true } : {}),
       ...(pdf ? { pdf: true } : {}),
-      ...(password === undefined ? {} : { password }),
+      ...defined({ password }),
     };
     this.#input.write(jsonFrame(kinds.begin, begin));
     const over = Promise.race([enough, this.gone]).then((): IteratorResult<Uint8Array> => ({ done: true, value: undefined }));

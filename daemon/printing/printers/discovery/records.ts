@@ -1,6 +1,7 @@
 // Assembles printers' DNS-SD announcements (RFC 6763, Bonjour Printing Specification 1.2 §9) from the records of any number of answers. A
 // ready-made library sees only printers whose records are all in one packet. Everything read is cut to size: any machine on the network may
 // answer.
+import { defined } from "../../../domain/defined.ts";
 
 /** One resource record as it was decoded; `data` is judged here. */
 export interface DnsRecord {
@@ -120,8 +121,7 @@ export class Announcements {
       uri,
       ...(model === "" ? {} : { model }),
       ...(place === "" ? {} : { place }),
-      ...(color === undefined ? {} : { color }),
-      ...(duplex === undefined ? {} : { duplex }),
+      ...defined({ color, duplex }),
     };
   }
 }

@@ -1,4 +1,5 @@
 // Finds printers that answer SNMP and announce themselves nowhere, each with the address at which it takes jobs.
+import { defined } from "../../../domain/defined.ts";
 import type { AnsweringPrinter } from "../snmp/network-search.ts";
 import { candidates, type ProbedAddress, probeAddress, type ProbeDeps } from "./probe.ts";
 import type { AnnouncedPrinter } from "./records.ts";
@@ -29,7 +30,6 @@ async function addressed({ address, model, place }: AnsweringPrinter, deps: Prob
     uri,
     ...(name === "" ? {} : { model: name }),
     ...(place === "" ? {} : { place }),
-    ...(color === undefined ? {} : { color }),
-    ...(duplex === undefined ? {} : { duplex }),
+    ...defined({ color, duplex }),
   };
 }

@@ -1,4 +1,5 @@
 // Sums up a printer's answers about one job. Pure: readings in, evidence out.
+import { defined } from "../../../domain/defined.ts";
 import type { Evidence, FinalState } from "../../../domain/evidence.ts";
 import type { JobState } from "../../../domain/job.ts";
 import type { JobReading } from "./ipp-messages.ts";
@@ -51,8 +52,7 @@ export function evidenceOf(seen: ReadingSummary, final: FinalState, sent: boolea
     source: "ipp",
     final,
     sent,
-    ...(impressions === undefined ? {} : { impressions }),
-    ...(sheets === undefined ? {} : { sheets }),
+    ...defined({ impressions, sheets }),
     ...(reasons.length === 0 ? {} : { reasons }),
     ...(keeps ? { keeps } : {}),
   };

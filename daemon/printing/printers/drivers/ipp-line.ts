@@ -1,4 +1,5 @@
 // Connection to one IPP printer for one job: every request to the printer goes through here.
+import { defined } from "../../../domain/defined.ts";
 import type { ReservationId } from "../../../domain/ids.ts";
 import { type IppCall, ippCall } from "../../../ipp/protocol/client.ts";
 import { isSuccess, operations, statuses } from "../../../ipp/protocol/codes.ts";
@@ -194,4 +195,4 @@ export class RemoteJob implements JobView {
 const clearLimitMs = 5_000;
 
 export const failed = (message: string, retry: Fault["retry"], trouble?: PrinterTrouble, cause?: unknown): Fault =>
-  new Fault("printer-failed", message, { retry, cause, ...(trouble === undefined ? {} : { trouble }) });
+  new Fault("printer-failed", message, { retry, cause, ...defined({ trouble }) });

@@ -1,5 +1,6 @@
 // Follows one job at an IPP printer to its end: asks at a widening interval, reports when nothing moves, cancels and confirms, waits for
 // late counters.
+import { defined } from "../../../domain/defined.ts";
 import type { FinalState } from "../../../domain/evidence.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { isFault } from "../../../runtime/faults.ts";
@@ -109,7 +110,7 @@ async function readable(view: JobView, signal: AbortSignal): Promise<JobSighting
 
 const saying = (seen: ReadingSummary, state: Progress["state"], reasons: readonly string[]): Progress => ({
   state,
-  ...(seen.impressions.highest === undefined ? {} : { impressions: seen.impressions.highest }),
+  ...defined({ impressions: seen.impressions.highest }),
   ...(reasons.length === 0 ? {} : { reasons }),
 });
 

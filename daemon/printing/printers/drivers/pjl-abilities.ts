@@ -1,4 +1,5 @@
 // Reads a printer's capabilities from its PJL answers. Pure. Where it reports nothing, the options of its address count.
+import { defined } from "../../../domain/defined.ts";
 import { mostCopies } from "../../../domain/document.ts";
 import type { Capabilities } from "../../../domain/printing.ts";
 import type { PjlEntries } from "./pjl-answers.ts";
@@ -85,13 +86,13 @@ export function abilitiesOf(
       duplex: variables.get("DUPLEX")?.options.some((option) => option.toUpperCase() === "ON") ?? false,
       copies: quantity === undefined ? 1 : mostOf(variables.get(quantity)?.options[1]),
       media: mediaIn(config, variables),
-      ...(mediaDefault === undefined ? {} : { mediaDefault }),
+      ...defined({ mediaDefault }),
       ...(color && modes.includes("GRAYSCALE") ? { colorModes: ["auto", "monochrome", "color"] } : {}),
       askedAt,
     },
     languages,
     binding: variables.has("BINDING"),
-    ...(quantity === undefined ? {} : { quantity }),
+    ...defined({ quantity }),
   };
 }
 

@@ -1,5 +1,6 @@
 // Splits a printer's PJL output into answers and reads them. Pure. Any bytes may come: everything has a limit, and unknown answers are
 // skipped.
+import { defined } from "../../../domain/defined.ts";
 import { printable } from "./printer-text.ts";
 
 export type PjlAnswer =
@@ -103,8 +104,7 @@ function readUnasked(about: string, lines: readonly string[]): PjlAnswer | undef
     kind: "job",
     event,
     ...(name === undefined ? {} : { name: unquoted(name) }),
-    ...(pages === undefined ? {} : { pages }),
-    ...(result === undefined ? {} : { result }),
+    ...defined({ pages, result }),
   };
 }
 

@@ -1,4 +1,5 @@
 // Sums up a printer's PJL messages about one job. Pure: answers in, evidence out.
+import { defined } from "../../../domain/defined.ts";
 import { type Evidence, type FinalState, stoppedByPerson } from "../../../domain/evidence.ts";
 import type { PrinterStatus } from "./contract.ts";
 import type { PjlAnswer } from "./pjl-answers.ts";
@@ -76,7 +77,7 @@ export function evidenceOf(heard: PjlJobReport, final: FinalState, sent: boolean
     source: impressions === undefined ? "quote" : "pjl",
     final,
     sent,
-    ...(impressions === undefined ? {} : { impressions }),
+    ...defined({ impressions }),
     ...(reasons.length === 0 ? {} : { reasons }),
     ...(final === "unknown" && heard.condition?.state === "stopped" ? { keeps: true } : {}),
   };

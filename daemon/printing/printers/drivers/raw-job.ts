@@ -1,5 +1,6 @@
 // Follows one job at a printer with a raw connection: by its unsolicited messages, by its counter once the document is there, and over a
 // new connection where the old one is lost.
+import { defined } from "../../../domain/defined.ts";
 import type { FinalState } from "../../../domain/evidence.ts";
 import { isFault } from "../../../runtime/faults.ts";
 import type { Progress } from "./contract.ts";
@@ -191,6 +192,6 @@ export class RawJob {
 
   #tell(progress: Progress): void {
     const impressions = impressionsOf(this.heard);
-    this.#progress({ ...progress, ...(impressions === undefined ? {} : { impressions }) });
+    this.#progress({ ...progress, ...defined({ impressions }) });
   }
 }

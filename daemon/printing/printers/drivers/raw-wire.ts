@@ -1,6 +1,7 @@
 // One connection to a printer that may or may not answer: bytes out as fast as it takes them, its answers in the order they came.
 import { connect, type Socket } from "node:net";
 import type { Duplex } from "node:stream";
+import { defined } from "../../../domain/defined.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { unreachable } from "../../../runtime/faults.ts";
 import type { Guard } from "./guard.ts";
@@ -29,7 +30,7 @@ export async function openSocket({ host, port, guard, localPort }: Address, cloc
     noDelay: true,
     allowHalfOpen: true,
     blockList: guard?.at(port),
-    ...(localPort === undefined ? {} : { localPort }),
+    ...defined({ localPort }),
   });
   const late = clock.timeout(connectMs);
   const either = AbortSignal.any([signal, late]);

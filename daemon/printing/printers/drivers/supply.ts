@@ -1,5 +1,6 @@
 // Turns a printer's report of one toner, ink or waste box into a supply as users see it. Pure. Levels below 0 are no levels (RFC 3805,
 // prtMarkerSuppliesLevel): -1 other, -2 unknown, -3 some is left.
+import { defined } from "../../../domain/defined.ts";
 import { lowPercent, type Supply } from "../../../domain/printing.ts";
 import { cut, printable } from "./printer-text.ts";
 
@@ -35,7 +36,7 @@ export function supplyOf({ name, level, low = lowPercent, high, colors, waste }:
   const isLow = percent !== undefined && (waste ? high !== undefined && high > 0 && percent >= high : percent <= low);
   return {
     name: cut(printable(name), longestName),
-    ...(percent === undefined ? {} : { level: percent }),
+    ...defined({ level: percent }),
     ...(level === -3 ? { some: true } : {}),
     ...(isLow ? { low: true } : {}),
     ...(waste ? { waste: true } : {}),

@@ -4,6 +4,7 @@ import { mkdir, mkdtemp, rm, utimes, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
+import { defined } from "../../../../daemon/domain/defined.ts";
 import type { BoxId, SourceName } from "../../../../daemon/domain/ids.ts";
 import type { Actor } from "../../../../daemon/domain/ledger.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
@@ -59,7 +60,7 @@ async function place(t: TestContext) {
     await writeFile(join(folder, source), list);
     if (!accounting.ask({ name: "source", source }))
       await accounting.propose({ name: "set-source", by, source: { name: source, kind: "list", options: { file: source } } });
-    const begun = await runs.run(source, { by, full: true, ...(leavers === undefined ? {} : { leavers }) });
+    const begun = await runs.run(source, { by, full: true, ...defined({ leavers }) });
     assert.ok(!isRefusal(begun), JSON.stringify(begun));
     return ended(begun);
   };

@@ -1,6 +1,7 @@
 // Tests what a calibration print teaches about a printer's way of counting.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { defined } from "../../../../daemon/domain/defined.ts";
 import { type Evidence, judge } from "../../../../daemon/domain/evidence.ts";
 import type { ReservationId } from "../../../../daemon/domain/ids.ts";
 import { calibrate, type Calibration, deriveProfile, testDocument } from "../../../../daemon/printing/printers/calibration.ts";
@@ -12,7 +13,7 @@ const counted = (impressions: number | undefined, final: Evidence["final"] = "co
   source: "ipp",
   final,
   sent: true,
-  ...(impressions === undefined ? {} : { impressions }),
+  ...defined({ impressions }),
 });
 const total = { perCopy: false, countsBlankBacks: false };
 

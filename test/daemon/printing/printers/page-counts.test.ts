@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
+import { defined } from "../../../../daemon/domain/defined.ts";
 import { PageCounts } from "../../../../daemon/printing/printers/page-counts.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
 import { quiet, temporary } from "../spool-fixture.ts";
@@ -15,8 +16,7 @@ async function counter(t: TestContext) {
   const state = { busy: false };
   const open = () => PageCounts.open(file, { clock, log: quiet, isBusy: () => state.busy });
   const pages = await open();
-  const note = (count: number, color?: number): void =>
-    pages.note("hall", { unit: "impressions", count, ...(color === undefined ? {} : { color }) });
+  const note = (count: number, color?: number): void => pages.note("hall", { unit: "impressions", count, ...defined({ color }) });
   return { file, clock, state, open, pages, note, seen: () => pages.of("hall")?.stretches.map(({ pages, color }) => [pages, color]) };
 }
 

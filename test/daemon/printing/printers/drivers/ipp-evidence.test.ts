@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
+import { defined } from "../../../../../daemon/domain/defined.ts";
 import { attribute, enumeration, group, integer, keyword, outOfBand } from "../../../../../daemon/ipp/protocol/build.ts";
 import { tags } from "../../../../../daemon/ipp/protocol/message.ts";
 import {
@@ -18,7 +19,7 @@ import type { ReservationId } from "../../../../../daemon/domain/ids.ts";
 
 const after = (...counts: (number | undefined)[]) =>
   evidenceOf(
-    counts.reduce((seen, impressions) => see(seen, { reasons: [], ...(impressions === undefined ? {} : { impressions }) }), nothingSeen),
+    counts.reduce((seen, impressions) => see(seen, { reasons: [], ...defined({ impressions }) }), nothingSeen),
     "completed",
     true,
   );
