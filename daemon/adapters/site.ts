@@ -88,6 +88,8 @@ const target = "example.org";
 /** `wanted`: what the settings say now. */
 const siteNetwork = (network: Network, wanted: () => Pick<Config, "network">, clock: Clock): SiteNetwork => ({
   mayChange: network.mayChange,
+  plan: () => network.plan(),
+  pending: () => network.pending(),
   apply: (plan) => network.apply(plan),
   confirm: (token) => network.confirm(token),
   facts: networkFacts,

@@ -1,5 +1,6 @@
 // The network and the clock of the box: shown, tested, changed where the machine allows it.
 import type { ClockTrust } from "../domain/clock-trust.ts";
+import { defined } from "../domain/defined.ts";
 import { isRefusal } from "../domain/refusal.ts";
 import { formatDuration } from "../words/format.ts";
 import { fill, type Key, type Language } from "../words/index.ts";
@@ -10,13 +11,14 @@ import type { Handlers } from "./handler.ts";
 export const networkHandlers: Handlers<typeof networkRoutes> = {
   "GET /api/v1/network": async (deps) => {
     const { interfaces, nameServers, timeServers, ...facts } = await deps.network.facts();
-    const proxy = deps.network.proxy();
+    const saved = await deps.network.plan();
+    const plan = saved && { ...saved, nameServers: [...saved.nameServers], timeServers: [...saved.timeServers] };
     return {
       ...facts,
       interfaces: interfaces.map((one) => ({ ...one, addresses: [...one.addresses] })),
       nameServers: [...nameServers],
       timeServers: [...timeServers],
-      ...(proxy === undefined ? {} : { proxy }),
+      ...defined({ proxy: deps.network.proxy(), plan, unconfirmed: deps.network.pending() }),
       mayChange: deps.network.mayChange,
       now: deps.clock.now(),
       zone: deps.zone,
@@ -25,12 +27,14 @@ export const networkHandlers: Handlers<typeof networkRoutes> = {
   },
 
   "PUT /api/v1/network": async (deps, { body, browser }) => {
-    const applied = await deps.network.apply(body);
+    const applied = await deps.network.apply({ ...body, ...defined({ vlan: body.vlan ?? body.fixed?.vlan }) });
     if (isRefusal(applied)) return applied;
     const { confirm } = applied;
     if (confirm === undefined) return { done: true };
-    const { protocol, port } = new URL(browser.origin ?? (await deps.status()).http);
-    const page = `${protocol}//${confirm.address}${port === "" ? "" : `:${port}`}/admin/here#${confirm.token}`;
+    const { protocol, hostname, port } = new URL(browser.origin ?? (await deps.status()).http);
+    // An address of DHCP is not known yet; the name that the box announces follows it.
+    const host = confirm.address ?? deps.certificates.state().local ?? hostname;
+    const page = `${protocol}//${host}${port === "" ? "" : `:${port}`}/admin/here#${confirm.token}`;
     return { done: true, confirm: { page, withinMs: confirm.withinMs } };
   },
 

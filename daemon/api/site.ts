@@ -36,7 +36,7 @@ export interface Discovery {
 }
 
 /** The network of the site (network/). */
-export interface SiteNetwork extends Pick<Network, "mayChange" | "apply" | "confirm"> {
+export interface SiteNetwork extends Pick<Network, "mayChange" | "plan" | "pending" | "apply" | "confirm"> {
   facts(): Promise<NetworkFacts>;
   /** Proxy of the settings; absent: none. */
   proxy(): string | undefined;

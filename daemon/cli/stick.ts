@@ -77,8 +77,8 @@ async function applyNetwork(
   { address, gateway, vlan, ...servers }: NonNullable<StickPlan["network"]>,
 ): Promise<void> {
   const [host = "", prefix] = (address ?? "").split("/");
-  const fixed = address === undefined ? {} : { fixed: { address: host, prefix: Number(prefix), ...defined({ gateway, vlan }) } };
-  const { confirm } = await client.call("PUT /api/v1/network", { body: { ...fixed, ...servers } });
+  const fixed = address === undefined ? undefined : { address: host, prefix: Number(prefix), ...defined({ gateway }) };
+  const { confirm } = await client.call("PUT /api/v1/network", { body: { ...defined({ fixed, vlan }), ...servers } });
   if (confirm) await client.call("POST /api/v1/network/confirmation", { body: { token: new URL(confirm.page).hash.slice(1) } });
 }
 

@@ -23,7 +23,9 @@ export async function networkFacts(): Promise<NetworkFacts> {
     (await readdir(directory).catch(() => [])).sort().map((name) => `${directory}/${name}`);
   const resolved = nameServersIn(await text("/run/systemd/resolve/resolv.conf"));
   const times = ["/etc/systemd/timesyncd.conf", "/etc/chrony/chrony.conf", "/etc/ntp.conf", "/etc/ntpsec/ntp.conf"];
-  const more = [...(await within("/etc/systemd/timesyncd.conf.d")), ...(await within("/etc/chrony/sources.d"))];
+  const more = (
+    await Promise.all(["/etc/systemd/timesyncd.conf.d", "/run/systemd/timesyncd.conf.d", "/etc/chrony/sources.d"].map(within))
+  ).flat();
   const gateway = gatewayIn(await text("/proc/net/route"));
   return {
     name: hostname(),

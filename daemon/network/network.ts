@@ -1,17 +1,20 @@
-// Changes the site's network: files in a directory that only an appliance has, whose own units put them into effect. A fixed address that
+// Changes the site's network: files in a directory that only an appliance has, whose own units put them into effect. A new address that
 // is not confirmed from there goes back by itself, also after a restart: a mistake must not lose the box.
 import { timingSafeEqual } from "node:crypto";
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
+import { defined } from "../domain/defined.ts";
 import { type Refusal, refuse } from "../domain/refusal.ts";
 import type { Clock } from "../runtime/clock.ts";
 import { replaceFile } from "../runtime/files.ts";
 import type { Log } from "../runtime/log.ts";
 import type { Random } from "../runtime/random.ts";
-import { linkFile, linkText, type NetworkPlan, refusesPlan, timeFile, timeText } from "./plan.ts";
+import { isSameAddress, linkFile, linkText, type NetworkPlan, planIn, refusesPlan, timeFile, timeText } from "./plan.ts";
 
 /** Time for a person to follow a link, and for a browser to find the new address. */
 export const confirmMs = 90_000;
+/** Time to confirm an address of DHCP, which a person may have to look up first. */
+export const confirmAutomaticMs = 5 * 60_000;
 
 const pendingFile = "quoin-pending.json";
 
@@ -21,16 +24,20 @@ interface PendingChange {
   readonly before: string | undefined;
 }
 
+/** Result of a change. */
 export interface AppliedNetwork {
-  /** New address of the box, and the confirmation that it expects there; absent: nothing to confirm. */
-  readonly confirm?: { readonly address: string; readonly token: string; readonly withinMs: number };
+  /** New address of the box, unless DHCP gives it, and the confirmation that it expects there; absent: nothing to confirm. */
+  readonly confirm?: { readonly address?: string; readonly token: string; readonly withinMs: number };
 }
 
+/** Network settings of this machine. */
 export interface Network {
   /** This machine lets the box change its network. */
   readonly mayChange: boolean;
-  /** A change waits to be confirmed. */
-  readonly pending: boolean;
+  /** Token of the change that waits to be confirmed. */
+  pending(): string | undefined;
+  /** Settings in effect; undefined: the machine's own system has them. */
+  plan(): Promise<NetworkPlan | undefined>;
   apply(plan: NetworkPlan): Promise<AppliedNetwork | Refusal>;
   confirm(token: string): Promise<Refusal | undefined>;
   stop(): void;
@@ -44,9 +51,11 @@ interface Parts {
   readonly log: Log;
 }
 
+/** Opens the settings, and undoes a change that the last run left unconfirmed. */
 export async function openNetwork({ directory, clock, random, log }: Parts): Promise<Network> {
   if (directory === undefined) return fixedNetwork;
   const path = (name: string): string => join(directory, name);
+  const textOf = (name: string): Promise<string | undefined> => readFile(path(name), "utf8").catch(() => undefined);
   let pending = await readPending(path(pendingFile));
   let cancel = (): void => {};
 
@@ -67,19 +76,17 @@ export async function openNetwork({ directory, clock, random, log }: Parts): Pro
 
   return {
     mayChange: true,
-    get pending() {
-      return pending !== undefined;
-    },
+    pending: () => pending?.token,
+    plan: async () => planIn((await textOf(linkFile)) ?? "", (await textOf(timeFile)) ?? ""),
     apply: async (plan) => {
       const wrong = refusesPlan(plan);
       if (wrong) return wrong;
-      const before = await readFile(path(linkFile), "utf8").catch(() => undefined);
+      const before = await textOf(linkFile);
       await replaceFile(path(timeFile), timeText(plan));
       const after = linkText(plan);
-      if (after === before) return {};
-      if (plan.fixed === undefined) {
-        await replaceFile(path(linkFile), after);
-        await settle();
+      if (pending === undefined && isSameAddress(plan, planIn(before ?? "", ""))) {
+        // A new file restarts the machine's network.
+        if (after !== (before ?? linkText(planIn("", "")))) await replaceFile(path(linkFile), after);
         return {};
       }
       const token = Buffer.from(random.bytes(18)).toString("base64url");
@@ -88,8 +95,9 @@ export async function openNetwork({ directory, clock, random, log }: Parts): Pro
       await replaceFile(path(pendingFile), JSON.stringify(pending));
       await replaceFile(path(linkFile), after);
       cancel();
-      cancel = clock.after(confirmMs, () => void goBack().catch((error: unknown) => log.error("the network did not go back", { error })));
-      return { confirm: { address: plan.fixed.address, token, withinMs: confirmMs } };
+      const withinMs = plan.fixed ? confirmMs : confirmAutomaticMs;
+      cancel = clock.after(withinMs, () => void goBack().catch((error: unknown) => log.error("the network did not go back", { error })));
+      return { confirm: { ...defined({ address: plan.fixed?.address }), token, withinMs } };
     },
     confirm: async (token) => {
       const [given, wanted] = [Buffer.from(token), Buffer.from(pending?.token ?? "")];
@@ -103,7 +111,8 @@ export async function openNetwork({ directory, clock, random, log }: Parts): Pro
 
 const fixedNetwork: Network = {
   mayChange: false,
-  pending: false,
+  pending: () => undefined,
+  plan: async () => undefined,
   apply: async () => refuse("network-fixed"),
   confirm: async () => refuse("network-not-pending"),
   stop: () => undefined,

@@ -15,6 +15,8 @@ export const standingStill = (
   discovery: { pluggedIn: async () => [], announced: async () => [], around: async () => [], at: async () => [] },
   network: {
     mayChange: false,
+    plan: async () => undefined,
+    pending: () => undefined,
     proxy: () => undefined,
     apply: async () => ({ refused: "network-fixed" }),
     confirm: async () => ({ refused: "network-not-pending" }),

@@ -1,4 +1,4 @@
-// Form for an appliance's network: automatic or a fixed address, name servers, time servers, a proxy. A fixed address is confirmed from
+// Form for an appliance's network: automatic or a fixed address, name servers, time servers, a proxy. A new address is confirmed from
 // there, or goes back.
 import { Alert, Anchor, Button, Group, NumberInput, SegmentedControl, SimpleGrid, Stack, Text, TextInput } from "@mantine/core";
 import { useState } from "react";
@@ -46,26 +46,30 @@ const howToConnect = (say: ReturnType<typeof useWords>["say"]) => [
   { value: "fixed", label: say("network.fixed") },
 ];
 
+/** Opens with the saved settings; a box on DHCP offers its present address as the fixed one. */
 export function NetworkForm({ network }: { readonly network: NetworkView }) {
   const { say } = useWords();
+  const { plan, unconfirmed } = network;
   const [first = ""] = network.interfaces.flatMap(({ addresses }) => addresses).filter((address) => !address.includes(":"));
   const [addressNow = "", prefixNow = "24"] = first.split("/");
-  const [isFixed, setFixed] = useState(false);
-  const [address, setAddress] = useState(addressNow);
-  const [prefix, setPrefix] = useState(Number(prefixNow));
+  const [isFixed, setFixed] = useState(plan?.fixed !== undefined);
+  const [address, setAddress] = useState(plan?.fixed?.address ?? addressNow);
+  const [prefix, setPrefix] = useState(plan?.fixed?.prefix ?? Number(prefixNow));
   const keepPrefix = (typed = prefix): void => setPrefix(typed);
-  const [gateway, setGateway] = useState(network.gateway ?? "");
-  const [nameServers, setNameServers] = useState("");
-  const [timeServers, setTimeServers] = useState(network.timeServers.join(" "));
+  const [gateway, setGateway] = useState((plan?.fixed ?? network).gateway ?? "");
+  const [nameServers, setNameServers] = useState(plan?.nameServers.join(" ") ?? "");
+  const [timeServers, setTimeServers] = useState(plan?.timeServers.join(" ") ?? "");
   const [proxy, setProxy] = useState(network.proxy ?? "");
-  const [vlan, setVlan] = useState<number>();
-  const fixed = { address, prefix, ...(gateway.trim() === "" ? {} : { gateway }), ...(vlan === undefined ? {} : { vlan }) };
+  const [vlan, setVlan] = useState(plan?.vlan);
+  const fixed = { address, prefix, ...(gateway.trim() === "" ? {} : { gateway }) };
+  const link = { ...(isFixed && { fixed }), ...(vlan !== undefined && { vlan }) };
   const { mutate, data, error, isPending } = useAct(async () => {
     // First, while the box is still where it was.
     if (proxy.trim() !== (network.proxy ?? "")) await setProxyOfBox(proxy.trim());
-    return ask("PUT /api/v1/network", {
-      body: { ...(isFixed ? { fixed } : {}), nameServers: listOf(nameServers), timeServers: listOf(timeServers) },
+    const applied = await ask("PUT /api/v1/network", {
+      body: { ...link, nameServers: listOf(nameServers), timeServers: listOf(timeServers) },
     });
+    return { ...applied, isFixed };
   });
   return (
     <form
@@ -75,6 +79,7 @@ export function NetworkForm({ network }: { readonly network: NetworkView }) {
       }}
     >
       <Stack>
+        {unconfirmed !== undefined && !data && !isPending && <Unconfirmed token={unconfirmed} />}
         <SegmentedControl
           aria-label={say("network.how")}
           value={isFixed ? "fixed" : "automatic"}
@@ -93,14 +98,14 @@ export function NetworkForm({ network }: { readonly network: NetworkView }) {
               set={keepPrefix}
             />
             {text(say("network.gateway"), gateway, setGateway)}
-            <WholeNumber label={say("network.vlan")} title={say("network.vlan.hint")} min={1} max={4094} value={vlan} set={setVlan} />
           </SimpleGrid>
         )}
+        <WholeNumber label={say("network.vlan")} title={say("network.vlan.hint")} min={1} max={4094} value={vlan} set={setVlan} />
         {text(say("network.name-servers"), nameServers, setNameServers, say("network.servers.hint"))}
         {text(say("network.time-servers"), timeServers, setTimeServers, say("network.servers.hint"))}
         {text(say("network.proxy"), proxy, setProxy, say("network.proxy.form"))}
         <ProblemNotice error={error} />
-        {data && <Applied page={data.confirm?.page} />}
+        {data && <Applied page={data.confirm?.page} isFixed={data.isFixed} />}
         <Group>
           <Button type="submit" variant="default" loading={isPending}>
             {say("network.apply")}
@@ -112,16 +117,33 @@ export function NetworkForm({ network }: { readonly network: NetworkView }) {
 }
 
 /** With the page to open at the new address, where there is one. */
-function Applied({ page }: { readonly page: string | undefined }) {
+function Applied({ page, isFixed }: { readonly page: string | undefined; readonly isFixed: boolean }) {
   const { say } = useWords();
   if (page === undefined) return <Text role="status">{say("network.applied")}</Text>;
   const { origin } = new URL(page);
   return (
-    <Alert role="status" color="yellow" title={say("network.moved.title")}>
+    <Alert role="status" color="yellow">
       <Stack gap="xs" align="flex-start">
-        <Text>{say("network.moved", { address: origin })}</Text>
+        <Text fw={600}>{say("network.moved.title")}</Text>
+        <Text>{say(isFixed ? "network.moved" : "network.moved.automatic", { address: origin })}</Text>
         <Anchor href={page}>{say("network.moved.link", { address: origin })}</Anchor>
+        {!isFixed && <Text size="sm">{say("network.moved.elsewhere")}</Text>}
       </Stack>
+    </Alert>
+  );
+}
+
+/** For an administrator who found the box at its new address without the link. */
+function Unconfirmed({ token }: { readonly token: string }) {
+  const { say } = useWords();
+  return (
+    <Alert color="yellow">
+      <Text fw={600} mb="xs">
+        {say("network.unconfirmed")}
+      </Text>
+      <Button component="a" href={`/admin/here#${token}`}>
+        {say("network.keep")}
+      </Button>
     </Alert>
   );
 }

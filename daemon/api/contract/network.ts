@@ -25,6 +25,17 @@ const networkView = z
     proxy: z.string().exactOptional(),
     /** The box may change it; otherwise the machine's own system does. */
     mayChange: z.boolean(),
+    /** Settings of an appliance as they were saved, in the form in which they are changed. */
+    plan: z
+      .object({
+        fixed: z.object({ address: z.string(), prefix: z.int(), gateway: z.string().exactOptional() }).exactOptional(),
+        vlan: z.int().exactOptional(),
+        nameServers: z.array(z.string()),
+        timeServers: z.array(z.string()),
+      })
+      .exactOptional(),
+    /** Token that confirms a new address, while the former one would still come back. */
+    unconfirmed: z.string().exactOptional(),
     now: time,
     zone: z.string(),
     clock: clockView,
@@ -39,11 +50,13 @@ export const networkRoutes = routes({
   "PUT /api/v1/network": {
     ...operator,
     summary:
-      "Change the network of an appliance. A fixed address goes back by itself unless it is confirmed from there: `confirm` says where and how",
+      "Change the network of an appliance. A new address goes back by itself unless it is confirmed from there: `confirm` says where and how",
     body: z.strictObject({
       fixed: z
         .strictObject({ address: host, prefix: z.int(), gateway: host.exactOptional(), vlan: z.int().exactOptional() })
         .exactOptional(),
+      /** With a fixed address or with DHCP. */
+      vlan: z.int().exactOptional(),
       nameServers: z.array(host).max(16),
       timeServers: z.array(host).max(16),
     }),
@@ -51,7 +64,7 @@ export const networkRoutes = routes({
   },
   "POST /api/v1/network/confirmation": {
     who: "anyone",
-    summary: "The box was found at its new address, by the page that was told: nothing else knows the token",
+    summary: "Confirm that the box was found at its new address, with the token of the change",
     body: z.strictObject({ token: z.string().min(8).max(128) }),
     answer: done,
   },

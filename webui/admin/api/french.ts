@@ -189,9 +189,8 @@ export const frenchSummaries: Readonly<Record<RouteName, string>> = {
     "Ce qui répond à une adresse : un nom, une IP ou l'URI d'une imprimante. Ne change rien. `sentence` : ce qui a été entendu à la place d'une imprimante",
   "GET /api/v1/network": "Le réseau et l'horloge du boîtier",
   "PUT /api/v1/network":
-    "Changer le réseau d'un boîtier Quoin. Une adresse fixe s'en retourne d'elle-même si elle n'est pas confirmée de là-bas : `confirm` dit où et comment",
-  "POST /api/v1/network/confirmation":
-    "Le boîtier a été trouvé à sa nouvelle adresse, par la page qui en était avertie : rien d'autre ne connaît le jeton",
+    "Changer le réseau d'un boîtier Quoin. Une nouvelle adresse est annulée si elle n'est pas confirmée : `confirm` dit où et comment",
+  "POST /api/v1/network/confirmation": "Confirmer que le boîtier répond à sa nouvelle adresse, avec le jeton du changement",
   "POST /api/v1/network/trial": "Essayer un serveur de noms, un serveur de temps ou un proxy. Ne change rien",
   "POST /api/v1/clock/confirmation":
     "Quelqu'un a comparé l'horloge du boîtier avec une autre, qui dit `now` : elle est digne de confiance dès maintenant",

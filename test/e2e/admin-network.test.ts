@@ -1,0 +1,47 @@
+// Tests an appliance's network form in a real browser. The box writes into a folder of the test, which no system reads.
+import assert from "node:assert/strict";
+import { mkdtemp } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { test } from "node:test";
+import { needs } from "../setup/tools.ts";
+import { removeDirectory } from "./box-process.ts";
+import { browserTestMs as timeout } from "./browser.ts";
+import { consoleAt } from "./console.ts";
+import { hall } from "./hall.ts";
+
+const skip = needs("chromium-headless-shell");
+
+test("a fixed address survives a new time server, and DHCP in a VLAN has to be confirmed", { skip, timeout }, async (t) => {
+  const directory = await mkdtemp(join(tmpdir(), "quoin-network-"));
+  t.after(() => removeDirectory(directory));
+  const { box } = await hall(t, { box: { config: `network:\n  directory: ${JSON.stringify(directory)}\n` } });
+  const shown = () => box.client.call("GET /api/v1/network", {});
+  const fixed = { address: "192.0.2.20", prefix: 25, gateway: "192.0.2.1" };
+  const nameServers = ["192.0.2.53"];
+  await box.client.call("PUT /api/v1/network", { body: { fixed: { ...fixed, vlan: 20 }, nameServers, timeServers: [] } });
+  await box.client.call("POST /api/v1/network/confirmation", { body: { token: (await shown()).unconfirmed ?? "" } });
+
+  const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/network");
+  const apply = page.getByRole("button", { name: "Appliquer" });
+  await page.getByLabel("Serveurs de temps (NTP)").fill("ntp.school.example");
+  await apply.click();
+  await page.getByText("Appliqué.").waitFor();
+  const timeServers = ["ntp.school.example"];
+  assert.deepEqual((await shown()).plan, { fixed, vlan: 20, nameServers, timeServers });
+
+  await page.getByText("Automatique", { exact: true }).click();
+  await page.getByLabel("VLAN").fill("30");
+  await apply.click();
+  await page.getByText(/dans les 5 minutes/).waitFor();
+  await picture("admin-network-moved");
+  await page.reload();
+  await page.getByText("La nouvelle adresse reste à confirmer").waitFor();
+  await accessible();
+  await page.setViewportSize({ width: 390, height: 844 });
+  await picture("admin-phone-network-unconfirmed");
+  await page.getByRole("link", { name: "Garder cette adresse" }).click();
+  await page.getByText("La nouvelle adresse est confirmée.").waitFor();
+  const { plan, unconfirmed } = await shown();
+  assert.deepEqual([plan, unconfirmed], [{ vlan: 30, nameServers, timeServers }, undefined]);
+});
