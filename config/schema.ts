@@ -307,7 +307,7 @@ export const configSchema = section({
       .regex(/^(http:\/\/)?[A-Za-z0-9][A-Za-z0-9.-]{0,252}(:\d{1,5})?\/?$/)
       .optional()
       .meta({
-        what: "The proxy through which this network reaches the internet; absent: none. Nothing that people need goes through it.",
+        what: "The proxy through which this network reaches the internet; absent: none. Certificate orders, payments on the web and push notifications go through it.",
         mustBe: "HOST:PORT of a proxy",
         example: "proxy.school.example:3128",
       }),
@@ -324,7 +324,7 @@ export const configSchema = section({
       .regex(/^https?:\/\/[^\s/]+\/\S+$/)
       .optional()
       .meta({
-        what: "Address of an update on a server of the site's own, where boxes look at night, one after the other; absent: none.",
+        what: "Address of an update on a server of the site's own, where boxes look every night, in turns; absent: none.",
         mustBe: "the http:// or https:// address of a file",
         example: "https://files.school.example/quoin.update",
       }),
@@ -332,7 +332,7 @@ export const configSchema = section({
       1,
       8,
       5,
-      "Minutes that a new version may take to serve, open its data and reach its printers, before the former one comes back.",
+      "Minutes that a new version may take to serve, open its data, convert a test page and reach its printers, before the former one comes back.",
     ),
   }),
   devices: section({

@@ -1,4 +1,5 @@
-// Takes updates from the site's own server: at night, and one box of a cluster after the other, so that the others print.
+// Takes updates from the site's own server: at night, in turns, so that the other boxes of a cluster print.
+import type { BoxRecord } from "../domain/box.ts";
 import type { BoxId } from "../domain/ids.ts";
 import { isRefusal } from "../domain/refusal.ts";
 import { type Clock, localTime } from "../runtime/clock.ts";
@@ -8,13 +9,15 @@ import { headerIn, longestHeader } from "./bundle.ts";
 import { isWorthTrying } from "./orders.ts";
 import type { Updates } from "./updates.ts";
 
+type Member = Pick<BoxRecord, "id" | "role">;
+
 export interface ServerUpdateParts {
   /** Address of the update's file; undefined: there is no such server. */
   readonly address: () => string | undefined;
   readonly updates: Updates;
   readonly box: BoxId;
   /** All boxes of the cluster, this one among them. */
-  readonly boxes: () => readonly BoxId[];
+  readonly boxes: () => readonly Member[];
   readonly zone: string;
   readonly clock: Clock;
   readonly log: Log;
@@ -25,17 +28,28 @@ const lookEveryMs = 5 * 60_000;
 const turnMs = 20 * 60_000;
 /** Hours of the site's own time in which nobody prints. */
 const untilHour = 5;
+/** Turns after which the first comes again. Every night of five hours holds so many whole ones, in any time zone. */
+const turns = 14;
 const answerMs = 30_000;
 
 export const followServer = (parts: ServerUpdateParts): ScheduledTask =>
   every(lookEveryMs, "look for an update", () => lookAtServer(parts), parts);
 
-/** Each box has its own turn by the clock, which all boxes share: no two update at a time. */
-export function isTurnOf(box: BoxId, boxes: readonly BoxId[], now: number): boolean {
-  const place = boxes.toSorted().indexOf(box);
-  return place < 0 || Math.floor(now / turnMs) % boxes.length === place;
+/**
+ * Says whether the box may begin an update now, by the clock that all boxes share. Each voter has a turn of its own, and no voter the next
+ * one, into which a late update may run. Observers share the other turns.
+ */
+export function isTurnOf(box: BoxId, boxes: readonly Member[], now: number): boolean {
+  if (boxes.length < 2 || !boxes.some(({ id }) => id === box)) return true;
+  const voters = boxes.flatMap(({ id, role }) => (role === "voter" ? [id] : [])).toSorted();
+  const observers = boxes.flatMap(({ id, role }) => (role === "voter" ? [] : [id])).toSorted();
+  const turn = Math.floor(now / turnMs) % turns;
+  if (voters.includes(box)) return turn === (2 * voters.indexOf(box)) % turns;
+  const free = Array.from({ length: turns }, (_, each) => each).filter((each) => each % 2 === 1 || each >= 2 * voters.length);
+  return turn === free[observers.indexOf(box) % free.length];
 }
 
+/** Takes the server's update where it is this box's turn and the release is worth trying. */
 export async function lookAtServer({ address, updates, box, boxes, zone, clock, log }: ServerUpdateParts): Promise<void> {
   const [from, now] = [address(), clock.now()];
   if (from === undefined || localTime(now, zone).hour >= untilHour || !isTurnOf(box, boxes(), now)) return;

@@ -115,7 +115,7 @@ export const settings = {
     what: "For systemd-networkd and systemd-timesyncd. Empty: the network is set in the system.",
   },
   "updates.directory": { label: "Folder of updates", what: "Set on appliances. Empty: the system updates the box." },
-  "updates.server": { label: "Update on your own server", what: "Checked at night, one box after the other. Empty: never." },
+  "updates.server": { label: "Update on your own server", what: "Checked every night. Boxes take turns. Empty: never." },
   "updates.trialMinutes": { label: "Time to try an update", what: "In minutes. If the new version fails, the old one comes back." },
   "printers.ports": { label: "Further ports of printers", what: "Beside the usual ones (9100 to 9107). Documents go there without IPP." },
   "snmp.community": { label: "SNMP community of the printers", what: "To read toner, faults and counters of the printers." },

@@ -247,7 +247,7 @@ export const settings: Readonly<Record<keyof typeof source, French>> = {
   },
   "updates.server": {
     label: "Mise à jour sur votre serveur",
-    what: "Vérifiée la nuit, un boîtier après l'autre. Vide : jamais.",
+    what: "Vérifiée chaque nuit, à tour de rôle. Vide : jamais.",
     mustBe: "l'adresse http:// ou https:// d'un fichier",
   },
   "updates.trialMinutes": {

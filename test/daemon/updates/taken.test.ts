@@ -94,11 +94,41 @@ test("a stick's file is read as it is meant, or refused with what does not fit",
     assert.equal(typeof stickPlanIn(wrong), "string", JSON.stringify(wrong));
 });
 
-test("boxes take turns, and leave alone what runs, what is older and what did not work", () => {
-  const boxes = ["c", "a", "b"] as BoxId[];
-  const turn = 20 * 60_000;
-  const inTurn = [0, turn, 2 * turn, 3 * turn].map((now) => boxes.filter((box) => isTurnOf(box, boxes, now)));
-  assert.deepEqual(inTurn, [["a"], ["b"], ["c"], ["a"]]);
+test("every box has a turn every night, and a voter's is its own, far from the next voter's", () => {
+  const minute = 60_000;
+  for (const [count, voters] of [
+    [2, 1],
+    [3, 3],
+    [24, 3],
+    [36, 5],
+    [72, 7],
+    [200, 3],
+  ] as const) {
+    const boxes = Array.from({ length: count }, (_, i) => ({ id: `box-${i}` as BoxId, role: i < voters ? "voter" : "observer" }) as const);
+    // Midnights of following days in Paris, Kathmandu and New York.
+    for (const midnight of [-60, 1440 - 345, 2880 + 300]) {
+      const looks = Array.from({ length: 30 }, (_, i) => midnight + 10 * i);
+      const inTurn = looks.map((at) => boxes.filter(({ id }) => isTurnOf(id, boxes, (at + 1440) * minute)));
+      assert.equal(new Set(inTurn.flat()).size, count, `all of ${count} boxes`);
+      for (const [i, together] of inTurn.entries()) {
+        assert.ok(together.length <= Math.ceil(count / 7), "most boxes print");
+        if (!together.some(({ role }) => role === "voter")) continue;
+        assert.equal(together.length, 1);
+        assert.equal(
+          new Set(
+            inTurn
+              .slice(i, i + 3)
+              .flat()
+              .filter(({ role }) => role === "voter"),
+          ).size,
+          1,
+        );
+      }
+    }
+  }
+});
+
+test("boxes leave alone what runs, what is older and what did not work", () => {
   const newer = { version: "0.2.0", built: release.built + 1 };
   assert.equal(isWorthTrying(newer, release, undefined), true);
   assert.equal(isWorthTrying(newer, release, { state: "went-back", at: 1, ...newer }), false);
@@ -115,7 +145,7 @@ test("the site's server brings an update at night, and is asked for no more than
   const address = (): string => `http://127.0.0.1:${(server.address() as AddressInfo).port}/quoin.update`;
   const look = (now: number): Promise<void> => {
     const clock = { ...systemClock, now: () => now };
-    return lookAtServer({ address, updates, box: "a" as BoxId, boxes: () => ["a" as BoxId], zone: "UTC", clock, log });
+    return lookAtServer({ address, updates, box: "a" as BoxId, boxes: () => [{ id: "a" as BoxId }], zone: "UTC", clock, log });
   };
   const orders = (): Promise<readonly string[]> => readdir(directory).catch(() => []);
   await look(12 * 3_600_000);
