@@ -8,7 +8,7 @@ import type { Accounting } from "../accounting.ts";
 import type { Deps } from "../api/deps.ts";
 import { startApi } from "../api/index.ts";
 import { type Books, type Keeper, Reading, type Verifier } from "../books/index.ts";
-import type { BoxRole } from "../domain/box.ts";
+import type { BoxRecord, BoxRole } from "../domain/box.ts";
 import { approvalOf, type BoxId, type CommandId, refundOf, type TerminalName } from "../domain/ids.ts";
 import type { CutOff } from "../domain/cut-off.ts";
 import { isMoneyRow } from "../domain/ledger.ts";
@@ -16,6 +16,7 @@ import { Certificates } from "../certificates/certificates.ts";
 import { atName } from "../certificates/names.ts";
 import type { Tls } from "../certificates/state.ts";
 import { followServer } from "../updates/server-updates.ts";
+import { selfTestOnTrial } from "../updates/trial-self-test.ts";
 import type { Copiers } from "../copiers/index.ts";
 import type { CardClaims } from "../people/card-claims.ts";
 import type { CardReading } from "../people/card-reading.ts";
@@ -174,8 +175,8 @@ export async function startListeners(parts: ListenersParts): Promise<Listeners> 
 }
 
 /** Boxes that may update: a removed one has no turn. */
-const boxesOf = ({ accounting }: Pick<ListenersParts, "accounting">): readonly BoxId[] =>
-  accounting.ask({ name: "boxes" }).flatMap(({ id, removed }) => (removed ? [] : [id]));
+const boxesOf = ({ accounting }: Pick<ListenersParts, "accounting">): readonly BoxRecord[] =>
+  accounting.ask({ name: "boxes" }).filter(({ removed }) => !removed);
 
 const resolve = (name: string, type: string): Promise<string[]> => resolveName(name, type) as Promise<string[]>;
 
@@ -261,7 +262,11 @@ interface ListenerParts {
   readonly startedAt: number;
 }
 
-function statusIn(parts: ListenersParts, { certificates, addresses, startedAt }: ListenerParts): ReturnType<typeof statusOf> {
+function statusIn(
+  parts: ListenersParts,
+  { certificates, addresses, startedAt }: ListenerParts,
+  { updates }: Pick<Deps, "updates">,
+): ReturnType<typeof statusOf> {
   const { config, devices, printing, clock } = parts;
   // The last long act of starting.
   const loop = watchLoop(clock, giveBackMemory);
@@ -274,6 +279,7 @@ function statusIn(parts: ListenersParts, { certificates, addresses, startedAt }:
     spoolMost: config.spool.maxBytes,
     damagedKeys: () => damagedKeys(parts),
     unreadable: printing.unreadable,
+    selfTest: selfTestOnTrial({ updates, selfTest: printing.selfTest, log: parts.log.child("updates") }),
     monitor: printing.monitor,
     devices: () => devices.conditions(),
     about: {
@@ -297,6 +303,7 @@ function apiDeps(
 ): Parameters<typeof startApi>[0] {
   const { accounting, secrets, devices, config, printing, clock, random, log } = parts;
   const { setup, firstRun, certificates, queues, present } = opened;
+  const site = siteDeps(parts);
   const reading = new Reading(join(parts.data, "books.sqlite"), clock);
   // In a thread of its own: the first report of a large ledger takes a while, and lists must not wait for it.
   const reporting = new Reading(join(parts.data, "books.sqlite"), clock);
@@ -307,7 +314,7 @@ function apiDeps(
     cutOff: parts.cutOff,
     secrets,
     terminals: devices,
-    status: statusIn(parts, opened),
+    status: statusIn(parts, opened, site),
     ...{ clock, random, log },
     currency: config.currency,
     documentBytes: config.spool.maxDocumentBytes,
@@ -349,7 +356,7 @@ function apiDeps(
     checkZone: queues.check,
     ...(printing.simulated ? { simulation: createSimulation({ ...parts, ...printing, printers: printing.simulated }) } : {}),
     firstRun,
-    ...siteDeps(parts),
+    ...site,
   };
 }
 

@@ -21,6 +21,7 @@ export interface StatusParts {
   readonly spoolMost: number;
   readonly damagedKeys: () => readonly string[];
   readonly unreadable: () => number;
+  readonly selfTest: () => Promise<BoxStatus["selfTest"]>;
   readonly monitor: Pick<PrinterMonitor, "conditions">;
   readonly devices: () => BoxStatus["devices"];
   readonly about: Pick<BoxStatus, "box" | "name" | "version" | "startedAt">;
@@ -50,12 +51,13 @@ export function statusOf(parts: StatusParts): () => Promise<BoxStatus> {
   let offers: ReturnType<typeof machine> | undefined;
   return async () => {
     offers ??= machine();
-    const [store, offered] = await Promise.all([parts.store.status(), offers]);
+    const [store, offered, selfTest] = await Promise.all([parts.store.status(), offers, parts.selfTest()]);
     const spool = parts.spool.usage();
     return {
       ...parts.about,
       ...parts.addresses(),
       ...offered,
+      ...defined({ selfTest }),
       store: { engine: store.engine, revision: store.revision, keys: store.keys, bytes: store.bytes, breaches: parts.breaches },
       books: booksOf(parts),
       damagedKeys: parts.damagedKeys(),

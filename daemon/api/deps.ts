@@ -61,6 +61,7 @@ import type { Language } from "../words/index.ts";
 import type { ClusterView } from "./contract/cluster.ts";
 import type { DiskKey } from "../updates/disk-key.ts";
 import type { PostWebhook } from "../webhooks/client.ts";
+import type { SelfTestState } from "../updates/trial.ts";
 import type { Updates } from "../updates/updates.ts";
 import type { RestoreView } from "./contract/restore.ts";
 import type { Discovery, LocaleService, SiteNetwork } from "./site.ts";
@@ -414,6 +415,8 @@ export interface BoxStatus {
   readonly devices: readonly DeviceCondition[];
   /** Programs that look into documents, best first. */
   readonly engines: readonly string[];
+  /** Absent: no update is on trial. */
+  readonly selfTest?: SelfTestState;
   /** Confinement of helper programs: without a network and within limits, limits only, or none. */
   readonly sandbox: "full" | "limits" | "none";
   readonly memoryBytes: number;

@@ -45,6 +45,7 @@ import { createRetention, type Retention } from "./jobs/retention.ts";
 import { snmpUser } from "./printers/snmp/user.ts";
 import { Spool, type SpoolLimits } from "./spool/spool.ts";
 import { Stops, type StopsParts } from "./jobs/stops.ts";
+import { selfTest } from "./documents/self-test.ts";
 import { countUnreadable } from "./documents/unreadable.ts";
 
 export interface PrintingParts {
@@ -90,6 +91,8 @@ export interface Printing {
   readonly reads: readonly DocumentFormat[];
   readonly picture: Inspection["picture"];
   readonly inspect: Inspection["inspect"];
+  /** Inspects and converts a page without printing it; throws where that fails. */
+  readonly selfTest: () => Promise<void>;
   readonly locks: Locks;
   readonly deletions: Deletions;
   readonly stops: Stops;
@@ -171,6 +174,7 @@ export async function startPrinting(parts: PrintingParts): Promise<Printing> {
   return {
     ...{ spool, intake, arrivals, releases, monitor, guard, pages, delivery, unreadable: countUnreadable({ ...parts, spool }) },
     ...{ reads: await reads, picture: inspection.picture, inspect: inspection.inspect, locks, deletions, stops },
+    selfTest: () => selfTest(inspection, conversion),
     reprints: () => config.spool.keepPrintedHours > 0,
     printed: (job) => (retention.keeps(job) ? spool.read(job) : undefined),
     away: (job) => documents?.away(job),

@@ -1,11 +1,16 @@
 // Judges a system on trial by what its box says of itself. Pure.
 
-/** Part of `quoin status --json`, which every version has. */
+/** States of the test that inspects and converts a page. */
+export type SelfTestState = "running" | "passed" | "failed";
+
+/** Part of `quoin status --json`. */
 export interface BoxAnswer {
   readonly store: { readonly breaches: readonly string[] };
   readonly books: { readonly rows: number; readonly problem?: string };
   readonly users: number;
   readonly printers: readonly { readonly name: string; readonly state: string }[];
+  /** Told by a system on trial only. */
+  readonly selfTest?: SelfTestState;
 }
 
 /** Condition of the former system in its last minute. */
@@ -25,16 +30,20 @@ export const beforeUpdate = (answer: BoxAnswer): BeforeUpdate => ({
   printers: answering(answer),
 });
 
-export type Lack = { readonly is: "silent" | "data" } | { readonly is: "printer"; readonly name: string };
+/** Reason why a system on trial does not count as working. */
+export type Lack = { readonly is: "silent" | "data" | "documents" } | { readonly is: "printer"; readonly name: string };
 
 /** Compares the new system with the former one; undefined `answer`: it does not serve. */
 export function lacksOf(before: BeforeUpdate, answer: BoxAnswer | undefined): readonly Lack[] {
   if (answer === undefined) return [{ is: "silent" }];
   const { store, books, users } = answer;
-  const hasData = store.breaches.length === 0 && books.problem === undefined && books.rows >= before.rows && users >= before.users;
+  // Users may be deleted during the trial, also at other boxes: only the loss of all of them tells of the system.
+  const hasUsers = users > 0 || before.users === 0;
+  const hasData = store.breaches.length === 0 && books.problem === undefined && books.rows >= before.rows && hasUsers;
   const reached = new Set(answering(answer));
   return [
     ...(hasData ? [] : [{ is: "data" } as const]),
+    ...(answer.selfTest === "passed" ? [] : [{ is: "documents" } as const]),
     ...before.printers.filter((name) => !reached.has(name)).map((name) => ({ is: "printer", name }) as const),
   ];
 }

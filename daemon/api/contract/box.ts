@@ -91,6 +91,8 @@ export const statusView = z
     printers: z.array(z.object({ name: z.string(), state: z.string(), reasons: z.array(z.string()) })),
     devices: z.array(z.object({ name: z.string(), kind: z.string(), state: z.string() })),
     engines: z.array(z.string()),
+    /** While an update is on trial: whether a test page was inspected and converted. */
+    selfTest: z.enum(["running", "passed", "failed"]).exactOptional(),
     memoryBytes: z.int(),
     loop: z.object({ longestMs: z.int(), long: z.int() }),
     zone: z.string(),

@@ -42,6 +42,7 @@ export const updates = {
   "update.failed": "The update couldn't be installed. Try again.",
   "update.lacks.silent": "the box didn't start",
   "update.lacks.data": "some data couldn't be read",
+  "update.lacks.documents": "documents couldn't be prepared for printing",
   "update.lacks.printer": "{name} didn't answer",
 
   "cli.help.update": "update an appliance from a signed file; without a file, show its version",

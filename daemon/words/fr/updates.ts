@@ -45,6 +45,7 @@ export const updates: Translation<typeof english> = {
   "update.failed": "La mise à jour n'a pas pu être installée. Réessayez.",
   "update.lacks.silent": "le boîtier n'a pas démarré",
   "update.lacks.data": "des données étaient illisibles",
+  "update.lacks.documents": "la préparation des documents échouait",
   "update.lacks.printer": "{name} ne répondait pas",
 
   "cli.help.update": "mettre à jour un boîtier avec un fichier signé ; sans fichier, afficher sa version",

@@ -54,11 +54,12 @@ test("a slot is tried once, and proven for good; other words of the loader stay"
   assert.equal(runningSlot("root=/dev/sda1 quoin.slot=abc"), undefined);
 });
 
-test("a system on trial must serve, have the data, and reach the printers that answered before", () => {
+test("a system on trial must serve, have the data, prepare documents, and reach the printers that answered before", () => {
   const answer = (printers: BoxAnswer["printers"], rows = 7): BoxAnswer => ({
     store: { breaches: [] },
     books: { rows },
     users: 2,
+    selfTest: "passed",
     printers,
   });
   const before = beforeUpdate(
@@ -71,4 +72,9 @@ test("a system on trial must serve, have the data, and reach the printers that a
   assert.deepEqual(lacksOf(before, answer([{ name: "hall", state: "stopped" }])), []);
   assert.deepEqual(lacksOf(before, answer([{ name: "hall", state: "unreachable" }])), [{ is: "printer", name: "hall" }]);
   assert.deepEqual(lacksOf(before, answer([], 6)), [{ is: "data" }, { is: "printer", name: "hall" }]);
+  const { selfTest: _, ...untested } = answer([{ name: "hall", state: "idle" }]);
+  for (const broken of [untested, { ...untested, selfTest: "running" }, { ...untested, selfTest: "failed" }] as const)
+    assert.deepEqual(lacksOf(before, broken), [{ is: "documents" }]);
+  assert.deepEqual(lacksOf(before, { ...untested, selfTest: "passed", users: 1 }), [], "a user was deleted during the trial");
+  assert.deepEqual(lacksOf(before, { ...untested, selfTest: "passed", users: 0 }), [{ is: "data" }]);
 });
