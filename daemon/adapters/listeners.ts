@@ -355,8 +355,7 @@ function apiDeps(
     zoneOfQueues: queues.zone,
     checkZone: queues.check,
     ...(printing.simulated ? { simulation: createSimulation({ ...parts, ...printing, printers: printing.simulated }) } : {}),
-    firstRun,
-    ...site,
+    ...{ firstRun, ...site },
   };
 }
 

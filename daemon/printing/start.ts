@@ -174,12 +174,11 @@ export async function startPrinting(parts: PrintingParts): Promise<Printing> {
   return {
     ...{ spool, intake, arrivals, releases, monitor, guard, pages, delivery, unreadable: countUnreadable({ ...parts, spool }) },
     ...{ reads: await reads, picture: inspection.picture, inspect: inspection.inspect, locks, deletions, stops },
-    selfTest: () => selfTest(inspection, conversion),
     reprints: () => config.spool.keepPrintedHours > 0,
     printed: (job) => (retention.keeps(job) ? spool.read(job) : undefined),
     away: (job) => documents?.away(job),
     follow: followBoth(monitor, parts.others?.neighbours),
-    ...simulated,
+    ...{ ...simulated, selfTest: () => selfTest(inspection, conversion) },
     giveWay: () => giveWay(inspection, clock),
   };
 }

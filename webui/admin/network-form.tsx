@@ -133,7 +133,7 @@ function Applied({ page, isFixed }: { readonly page: string | undefined; readonl
   );
 }
 
-/** For an administrator who found the box at its new address without the link. */
+/** Offers the confirmation to an administrator who found the box at its new address without the link. */
 function Unconfirmed({ token }: { readonly token: string }) {
   const { say } = useWords();
   return (
