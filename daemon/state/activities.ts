@@ -7,6 +7,7 @@ import type { Answer, Query } from "./queries.ts";
 import type { StateReader } from "./reader.ts";
 import type { View } from "./view.ts";
 
+/** Says whether a user may print for an activity: one of their own, or any open one if they have all. */
 export function mayPrintFor(view: Pick<View, "get">, { activities = [] }: Pick<User, "activities">, activity: string): boolean {
   if (activity === everyActivity) return false;
   if (activities.includes(activity)) return true;

@@ -96,7 +96,7 @@ export interface CommandTypes
       addresses?: readonly string[];
       version?: string;
       level?: number;
-      /** In all, in one outage. */
+      /** Overdraft in all, in one outage. */
       overdraft?: Money;
       /** Fingerprints of its keys; those it told before stay. */
       keys?: Readonly<Record<string, string>>;
@@ -140,8 +140,8 @@ export interface CommandTypes
     User,
   ];
   /**
-   * Lets somebody without an account in: `index` and `digits` are those of the code with which they print. Their browser's session begins with
-   * the visit, as `open-session` has it.
+   * Lets a visitor without an account in: `index` and `digits` are those of the code with which they print. Their browser's session begins
+   * with the visit, as `open-session` has it.
    */
   "begin-visit": [
     {
@@ -156,7 +156,7 @@ export interface CommandTypes
     },
     User,
   ];
-  /** Turns the visit of somebody who bought a card into an account: their money stays on it, and the card opens it. The same card again is the same. */
+  /** Turns the visit of a card's buyer into an account: their money stays on it, and the card opens it. The same card again is the same. */
   "sell-card": [{ user: UserId; login: string; displayName: string; index: string; ends?: string }, User];
   "change-user": [
     {
@@ -180,8 +180,7 @@ export interface CommandTypes
   /** Sets the quota of a user, a department or an activity, or of each person in a group. Without limits it is removed. */
   "set-quota": [{ quota: Omit<Quota, "version"> } & SeenVersion, Quota];
   "reset-quota": [{ owner: QuotaOwner }, { done: true }];
-  /** Ticks of one group, for all printers or for one. `undefined` ticks are taken away; `everybody` is a group, too. */
-  /** At all printers, those of a group of printers, or one. */
+  /** Sets the ticks of one group: for all printers, a group of printers, or one. `null` takes a tick away; `everybody` is a group, too. */
   "set-right": [
     { group: string; ticks: { readonly [F in PrinterFunction]?: boolean | null }; printer?: PrinterName; printerGroup?: string },
     GroupRights,
@@ -217,7 +216,7 @@ export interface CommandTypes
   ];
   /**
    * Adds or changes a person as a source has them. `user` is derived from the source and `personId`, so that the same person is found again.
-   * `adopts`: somebody here with that login, whom no source has, is this person. `cards` absent: the source gives none.
+   * `adopts`: a user here with that login, whom no source has, is this person. `cards` absent: the source gives none.
    */
   "sync-person": [
     {
@@ -225,7 +224,7 @@ export interface CommandTypes
       run: number;
       user: UserId;
       personId: string;
-      /** Id for somebody who was removed since: the ledger has rows of the account that belongs to `user`. */
+      /** Id for a user who was removed since: the ledger has rows of the account that belongs to `user`. */
       returning: UserId;
       /** Hash of all that follows, by which the next run knows that nothing changed. */
       digest: string;
@@ -275,7 +274,7 @@ export interface CommandTypes
   ];
   /**
    * `index` is `<keyversion>.<hmac>` of the normalised number, made by people/secrets; `ends`: its last characters, for its owner. `endsAt`:
-   * it opens nothing from then on, and may be given to somebody else.
+   * it opens nothing from then on, and may be given to another user.
    */
   "add-card": [{ user: UserId; index: string; ends?: string; endsAt?: number }, User];
   "remove-card": [{ user: UserId; index: string }, User];
@@ -295,7 +294,7 @@ export interface CommandTypes
   "count-wrong-try": [{ subjects: readonly { subject: string; limit: TryLimit }[] }, { done: true }];
   "forgive-tries": [{ subject: string }, { done: true }];
 
-  /** A backup is in force: when it was made, as people write it, and how many rows of the books it took the place of are not in it. */
+  /** A backup is in force: when it was made, as people write it, and how many rows of the ledger that it replaced are not in it. */
   "record-restore": [{ made: string; rowsLost: number }, { done: true }];
 
   /** Sets the notifications of users who chose nothing. */
@@ -387,9 +386,9 @@ export interface CommandTypes
   "cancel-job": [{ job: JobId; reason: string }, { done: true }];
   /** Documents that were printed without a box, from the log of a print server or a computer. */
   "count-prints": [{ printer: PrinterName; prints: readonly CountedPrint[] }, { counted: number; impressions: number }];
-  /** Keeps every box from releasing a job whose deletion can be undone for `ms`; 0: it was undone. */
-  /** `until`: when nobody will have fetched it in time, ms since 1970. */
+  /** Warns the owner of a job that will expire. `until`: when it does unless it is released, ms since 1970. */
   "warn-expiry": [{ job: JobId; until: number }, { done: true }];
+  /** Keeps every box from releasing a job whose deletion can be undone for `ms`; 0: it was undone. */
   "delete-later": [{ job: JobId; ms: number }, Job];
   /** The box that says so has its document durably, too. */
   "keep-copy": [{ job: JobId }, { done: true }];
@@ -494,7 +493,7 @@ export type PlainAct =
     )
   | ("open-till" | "empty-till" | "close-till" | "hand-out-receipt" | "report-unclaimed");
 
-/** Fact in the journal of a box that is cut off, with the prices and amounts at which it was decided. Booked later as it stands. */
+/** Fact in the journal of a box that is cut off, with the prices and amounts at which it was decided. Booked later unchanged. */
 export type JournalFact =
   | { readonly kind: "act"; readonly command: Command<PlainAct> }
   /** `here`: set aside for this box, where it may have been spent since. Not where the same payment may have been booked before. */
@@ -507,13 +506,13 @@ export type JournalFact =
   /** Allowance given back. 0: there was nothing. */
   | { readonly kind: "returned"; readonly account: AccountId; readonly amount: Money };
 
-/** User who printed, for a row that has to stand without its job. */
+/** User who printed, for a row that has to be complete without its job. */
 type PrintOwner = Pick<Reservation, "job" | "by"> & { readonly user?: UserId; readonly login?: string };
 
 export interface JournalEntry {
   /** Epoch of the box when it wrote the entry. */
   readonly epoch: number;
-  /** From 1, without holes. */
+  /** Number in the journal: from 1, without holes. */
   readonly sequence: number;
   /** Hash of the entry before; "" of the first. */
   readonly after: string;

@@ -24,7 +24,7 @@ export interface IntegrationCommandTypes {
   "set-job-fields": [{ fields: readonly JobField[] }, { fields: readonly JobField[] }];
   "set-approval-rule": [{ rule: ApprovalRule }, ApprovalRule];
   "ask-approval": [{ act: Pick<LargeAct, "id" | "kind" | "box" | "people" | "amount" | "user" | "rule"> }, LargeAct];
-  /** Only another administrator approves; whoever asked may take it back. */
+  /** Only another administrator approves; the one who asked may take it back. */
   "judge-act": [{ act: string; approved: boolean }, LargeAct];
   /** The box has carried it out, or could not. */
   "end-act": [{ act: string; box: BoxId; failed?: true }, { done: true }];

@@ -46,7 +46,7 @@ function* moneyBreaches(state: WholeState): Generator<string> {
     const out = allowed.get(account.id) ?? 0;
     if (account.allowances !== out) yield `account ${account.id} says ${account.allowances} is set aside for boxes, they say ${out}`;
     const free = left(account) + (account.owed ?? 0);
-    // A quota that was lowered stands below 0 until its next day, month or year.
+    // A quota that was lowered stays below 0 until its next day, month or year.
     if (account.limited && free < 0 && !isQuotaAccount(account.id))
       yield `account ${account.id} is limited and ${-free} below what it may spend`;
     reserved.delete(account.id);
@@ -96,6 +96,7 @@ function* indexBreaches(state: WholeState): Generator<string> {
   if (countedVisits !== visits) yield `${countedVisits} visits counted, ${visits} there`;
 }
 
+/** Yields a sentence if the legs of a row do not sum to zero. */
 export function* rowBreaches(row: Row): Generator<string> {
   if (!isPosted(row)) return;
   const currency = unbalanced(row.legs);

@@ -5,17 +5,17 @@ import type { Job } from "../domain/job.ts";
 import type { JobRow } from "../domain/ledger.ts";
 import type { EndedJob } from "./queries.ts";
 
-/** Enough for clients that ask how their job ended; the books have the rest. */
+/** Ended jobs that are kept: enough for clients that ask how their job ended; the ledger has the rest. */
 const endedKept = 500;
 
 export class JobIndex {
   /** Box whose numbers count here: each box gives its own. */
   readonly #box: BoxId | undefined;
-  /** In order of arrival here. */
+  /** Live jobs, in order of arrival here. */
   readonly #live = new Map<JobId, Job>();
   readonly #byUser = new Map<UserId, Set<JobId>>();
   readonly #byNumber = new Map<number, JobId>();
-  /** In order of ending, oldest first. */
+  /** Ended jobs, in order of ending, oldest first. */
   readonly #ended = new Map<JobId, EndedJob>();
   readonly #endedByNumber = new Map<number, JobId>();
 

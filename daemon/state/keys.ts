@@ -224,7 +224,7 @@ export interface Records {
   "/q/grant-plans": GrantPlans;
   "/q/rights": Rights;
   "/q/report-mails": Readonly<Record<string, ReportMail>>;
-  /** By name. */
+  /** API keys by name. */
   "/q/api-keys": Readonly<Record<string, ApiKey>>;
   "/q/webhooks": Readonly<Record<string, Webhook>>;
   "/q/job-fields": readonly JobField[];
@@ -314,7 +314,7 @@ export interface Records {
   "/k/trimmed": { readonly incarnation: string; readonly revision: number };
 }
 
-/** A row on its way to the books, with its place among the rows of its transaction. */
+/** A row on its way to the ledger, with its place among the rows of its transaction. */
 export type OutboxRow = Row & { readonly index: number };
 
 export type Prefix = keyof Records;

@@ -16,7 +16,7 @@ export const reportedFrom = 2;
 export const profiledFrom = 2;
 /** People choose messages by mail. */
 export const mailedFrom = 2;
-/** Rows of attempts that brought no paper, and messages about documents that somebody else deleted. */
+/** Rows of attempts that brought no paper, and messages about documents deleted by another user than their owner. */
 export const attemptsSince = 2;
 
 /** Titles of documents are sealed in the state and in journals (`daemon/boxes/open-titles.ts`). */
@@ -189,6 +189,6 @@ const levels: { readonly [N in CommandName]: number } = {
 /** Feature level that every box has: a field of a later level is written only from it on. */
 export const levelOf = (meta: Pick<Meta, "level"> | undefined): number => meta?.level ?? 1;
 
-/** From which level on a command may be asked for. Of one that only later code knows: never here. */
+/** Feature level from which a command may be requested. Infinite for one that only later code knows. */
 export const levelOfCommand = (name: string): number =>
   Object.hasOwn(levels, name) ? levels[name as CommandName] : Number.POSITIVE_INFINITY;

@@ -56,7 +56,7 @@ export interface MoneyCommandTypes {
     { user: UserId; reservation: ReservationId; amount: Money; pages?: number; reason: string; title?: string },
     RefundRequest,
   ];
-  /** Pays somebody their credit; `reason` is the reference of the payment. */
+  /** Pays a user their credit; `reason` is the reference of the payment. */
   "pay-out": [{ user: UserId; amount: Money; reason: string }, { balance: Money }];
   transfer: [{ user: UserId; to: UserId; amount: Money; reason: string }, { balance: Money }];
   /** Lets people give credit to each other, or not. */

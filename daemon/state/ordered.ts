@@ -29,7 +29,7 @@ export class SortedIndex<T extends { readonly id: string }> {
     if (together.length > mostTogether) this.#parts.splice(part + 1, 0, together.splice(mostTogether / 2));
   }
 
-  /** While it still has the value that it stands here by. */
+  /** Removes an item, which must still have the value that it is sorted by. */
   delete(item: T): void {
     const { part, i } = this.#find(this.#by(item), item.id);
     const together = this.#part(part);

@@ -29,7 +29,7 @@ export interface PeopleQuery {
   readonly unit?: UnitName;
   /** Only people whom an operator may see. Absent: all. */
   readonly within?: Reach;
-  /** End of the page before. It stays valid when users come and go meanwhile. */
+  /** End of the page before. It stays valid when users come and go between two pages. */
   readonly after?: SortPosition;
   readonly limit: number;
 }
@@ -113,6 +113,7 @@ type PersonFacts = Omit<Person, "id" | "foundBy" | "block" | "department" | "gro
 /** Matches that are sorted; beyond, the whole order is walked until the page is full. */
 const mostSorted = 2_000;
 
+/** Index of users for their list, for mail addresses and for the members of units. A column is sorted when it is first asked for. */
 export class PeopleIndex {
   readonly #people = new Map<UserId, Person>();
   readonly #left = new Set<Person>();
@@ -196,7 +197,7 @@ export class PeopleIndex {
     return [...this.#left].filter((person) => person.login === plain(login));
   }
 
-  /** Units that somebody belongs to, with their number of people. */
+  /** Units that have members, with their number of people. */
   units(kind: UnitKind): ReadonlyMap<string, number> {
     const members = new Map<string, number>();
     for (const belonging of this.#belongings.values())

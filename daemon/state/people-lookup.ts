@@ -6,6 +6,7 @@ import { keys } from "./keys.ts";
 import type { Query } from "./queries.ts";
 import type { StateReader } from "./reader.ts";
 
+/** First answer of `find` that is not undefined. */
 export function first<T, R>(items: readonly T[], find: (item: T) => R | undefined): R | undefined {
   for (const item of items) {
     const found = find(item);
@@ -14,11 +15,13 @@ export function first<T, R>(items: readonly T[], find: (item: T) => R | undefine
   return undefined;
 }
 
+/** Finds a user by id. undefined: unknown or closed. */
 export const userAt = (state: StateReader, id: UserId | undefined): User | undefined => {
   const user = id === undefined ? undefined : state.get(keys.user(id));
   return user?.closed ? undefined : user;
 };
 
+/** Finds a user by their exact login, or by a name as a computer or a person gives it. */
 export function userByName(query: Query<"user-by-login" | "user-by-name">, state: StateReader): User | undefined {
   if (query.name === "user-by-login") return personWithLogin(query.login, peopleByName(state));
   const user = personNamed(query.typed, state.domains ?? "any", { ...peopleByName(state), ...namesakes(state) });
@@ -40,6 +43,7 @@ const namesakes = (state: StateReader): Pick<PeopleByName<User>, "byLogin" | "by
   },
 });
 
+/** Look-ups by login and by mail address. An address counts only if a source gave it or an administrator entered it, and for one user. */
 export const peopleByName = (state: StateReader): PeopleByName<User> => ({
   byLogin: (login) => userAt(state, state.get(keys.login("local", login))),
   byEmail: (address) => {
@@ -52,14 +56,17 @@ export const peopleByName = (state: StateReader): PeopleByName<User> => ({
   },
 });
 
+/** Lists the cards of a user. */
 export const cards = (state: StateReader, user: UserId): CardOf[] =>
   (state.get(keys.user(user))?.cards ?? []).map((id) => cardOf(state, id) ?? { id });
 
+/** Finds a card by its index, without its holder. undefined: no user has it. */
 export function cardOf(state: StateReader, id: string): CardOf | undefined {
   const { user, ...known } = state.get(keys.card(id)) ?? {};
   return user === undefined ? undefined : { id, ...known };
 }
 
+/** Finds the user of a code, or of a card that is still valid, by the first of the indexes that leads to one. */
 export function userByIndex({ name, indexes }: Query<"user-by-card" | "user-by-code">, state: StateReader): User | undefined {
   if (name === "user-by-code") return first(indexes, (index) => userAt(state, state.get(keys.code(index))?.user));
   return first(indexes, (index) => {
@@ -68,6 +75,7 @@ export function userByIndex({ name, indexes }: Query<"user-by-card" | "user-by-c
   });
 }
 
+/** Index and length of a user's print code. undefined: they have none. */
 export function printCode(state: StateReader, user: UserId): PrintCode | undefined {
   const index = state.get(keys.user(user))?.code;
   // Without its length it was given by an early version, which asked for four digits at least.

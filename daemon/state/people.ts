@@ -49,7 +49,7 @@ export class People {
     else this.#index.forget(id);
   }
 
-  /** A page of them at a time, as they stand when it is read: what changes meanwhile is told by `changed`. */
+  /** Reads the users a page at a time, as they are at that moment: `changed` reports what changes between pages. */
   *#learnt(): Generator<void, void> {
     for (let after: string | undefined; ; ) {
       const users = [...this.#state.scan("/q/user/", { limit: learntAtOnce, ...defined({ after }) })];

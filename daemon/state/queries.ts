@@ -86,7 +86,7 @@ export interface TillView {
 export interface VoucherBatchView {
   readonly batch: VoucherBatch;
   readonly used: number;
-  /** Value of the cards that nobody redeemed. */
+  /** Value of the cards that are not redeemed. */
   readonly open: Money;
 }
 
@@ -121,12 +121,12 @@ export interface Questions {
   "user-by-login": [{ login: string }, User | undefined];
   /**
    * Finds the user meant by a name that a computer or a person gives: a login, also with its domain, or a mail address
-   * (`daemon/domain/login.ts`). `present`: nobody whose account has ended.
+   * (`daemon/domain/login.ts`). `present`: no user whose account has ended.
    */
   "user-by-name": [{ typed: string; present?: true }, User | undefined];
   "user-by-card": [{ indexes: readonly string[] }, User | undefined];
   "user-by-code": [{ indexes: readonly string[] }, User | undefined];
-  /** A card, whoever has it, also after its end. */
+  /** A card, regardless of its holder, also after its end. */
   card: [{ indexes: readonly string[] }, CardOf | undefined];
   code: [{ user: UserId }, PrintCode | undefined];
   "user-by-token": [{ hash: string }, User | undefined];
@@ -158,7 +158,7 @@ export interface Questions {
   "people-within": [{ reach: Reach }, readonly UserId[]];
   /** Sites, groups, departments or activities: those that were set up, and those that people belong to. By name. */
   units: [{ kind: UnitKind }, readonly UnitView[]];
-  /** undefined: nobody set it up, and nobody belongs to it. */
+  /** One unit. undefined: it was never set up, and has no members. */
   unit: [{ kind: UnitKind; unit: string }, UnitView | undefined];
   /** Activities that a user may print for, and how many there are: the one chosen last comes first. */
   "activities-of": [
@@ -167,7 +167,7 @@ export interface Questions {
   ];
   /** Every quota that was set. */
   quotas: [object, readonly Quota[]];
-  /** Rest of the quotas of an owner now; for a user also those of their department and of an activity. Of a group: of nobody. */
+  /** Rest of the quotas of an owner now; for a user also those of their department and of an activity. Empty for a group. */
   "quota-lines": [{ owner: QuotaOwner; activity?: string }, readonly QuotaLine[]];
   "grant-plans": [object, GrantPlans];
   /** People of one page whose regular grant, or the end of one, is not in the ledger yet. */
@@ -187,7 +187,7 @@ export interface Questions {
   "push-addresses": [{ user: UserId }, readonly PushAddress[]];
   incidents: [object, Readonly<Record<string, Incident>>];
   "open-alerts": [{ device: AlertDevice }, readonly OpenAlert[]];
-  /** By name. */
+  /** All tills, by name. */
   tills: [object, readonly TillView[]];
   till: [{ till: TillName }, TillView | undefined];
   vat: [object, VatRule];
@@ -197,9 +197,9 @@ export interface Questions {
   rules: [object, RuleBook | undefined];
   /** Earlier versions, the last first. */
   "former-rules": [object, readonly RuleBook[]];
-  /** By their ids, closed ones too: a page at a time, so that others work in between. */
+  /** Users by their ids, closed ones too: a page at a time, so that others work in between. */
   "users-after": [{ after?: UserId; limit: number }, readonly User[]];
-  /** In their order. */
+  /** Sources, in their order. */
   sources: [object, readonly Source[]];
   source: [{ source: SourceName }, Source | undefined];
   run: [{ source: SourceName }, SourceRun | undefined];
@@ -210,7 +210,7 @@ export interface Questions {
   "sign-in": [{ id: string }, ProvenSignIn | undefined];
   /** Some answers that cannot come again. */
   "sign-ins-over": [object, readonly string[]];
-  /** Answers of sign-in services about somebody that no browser has used. */
+  /** Answers of sign-in services about a user that no browser has used. */
   "sign-ins-of": [{ user: UserId }, readonly string[]];
   /** `ticket` absent: all of the provider. */
   "sessions-of-ticket": [{ provider: ProviderName; ticket?: string }, readonly BrowserSession[]];
@@ -268,7 +268,7 @@ export interface Questions {
   "reader-profiles": [object, ReaderProfiles];
   "payment-contracts": [object, readonly PaymentContract[]];
   "payment-contract": [{ contract: ContractName }, PaymentContract | undefined];
-  /** Sealed, by the provider's fields; none at a box that does not vote. */
+  /** Sealed, by the provider's fields; none at an observer. */
   "payment-secrets": [{ contract: ContractName }, Readonly<Record<string, string>>];
   /** `user`: of one that may be credited. */
   payment: [{ id: PaymentId; user?: UserId }, Payment | undefined];

@@ -22,7 +22,7 @@ import type { View } from "./view.ts";
 
 type Records = Pick<View, "get">;
 
-/** Quotas of groups stand in one record: a release looks at one key, in however many groups its user is. */
+/** Finds the quota of an owner. Those of groups share one record: a release looks at one key, in however many groups its user is. */
 export function quotaOf(view: Records, { kind, name }: QuotaOwner): Quota | undefined {
   return kind === "group" ? view.get(keys.groupQuotas)?.[plain(name)] : view.get(keys.quota(kind, name));
 }
@@ -55,7 +55,7 @@ export function limitsFor(view: Records, user: User, activity: string | undefine
   return [...ownLimits(view, user).map((limit) => ({ ...limit, owner: person })), ...others];
 }
 
-/** Account of the rest now. One of a span in which nobody has printed is made here. */
+/** Account of the rest now. One of a span without a print is made here. */
 export function quotaAccountOf(view: Records, today: number, owner: QuotaOwner, { unit, limit, quota }: OwnLimit): QuotaAccount {
   const { first, next } = spanAt(quota, today);
   const id = quotaAccount(owner, unit, first);
@@ -76,7 +76,7 @@ export function lentAccountOf(view: Records, today: number, owner: QuotaOwner, {
   return spendable(now) === 0 && spendable(before) > 0 ? before : now;
 }
 
-/** The account with this id, made where nobody has printed in its span yet. undefined: its quota is gone, or the span is over. */
+/** The account with this id, made where its span has no print yet. undefined: its quota is gone, or the span is over. */
 export function quotaAccountAt(view: Records, today: number, id: AccountId): QuotaAccount | undefined {
   const known = view.get(keys.account(id)) as QuotaAccount | undefined;
   const parts = partsOfQuota(id);

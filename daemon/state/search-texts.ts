@@ -3,7 +3,7 @@
 /** Number of texts in one string: some 15 KB, written anew for a search after one of them changed. */
 const atOnce = 256;
 
-/** Texts that stand in one string. */
+/** Texts that are joined in one string. */
 export interface Block<Of> {
   readonly owners: Of[];
   /** Text of all lines; undefined: to be written, after a change. */
@@ -18,7 +18,7 @@ export class SearchTexts<Of extends object> {
     this.#textOf = textOf;
   }
 
-  /** Answers where its text stands. */
+  /** Adds the text of an owner, and answers the block that holds it. */
   add(owner: Of): Block<Of> {
     let block = this.#blocks.at(-1);
     if (!block || block.owners.length === atOnce) {
@@ -30,7 +30,7 @@ export class SearchTexts<Of extends object> {
     return block;
   }
 
-  /** Forgets the text of somebody in this block. */
+  /** Forgets the text of an owner in this block. */
   remove(owner: Of, block: Block<Of>): void {
     block.owners.splice(block.owners.indexOf(owner), 1);
     block.text = undefined;

@@ -1,5 +1,5 @@
 // The state as one command sees it. It remembers what was read, with revisions: those reads are the conditions of the transaction, so that
-// a command stands on exactly what it saw. Single keys only: etcd's range conditions miss deletions.
+// a command depends on exactly what it saw. Single keys only: etcd's range conditions miss deletions.
 import { assert } from "../domain/bug.ts";
 import { type RowId, rowId } from "../domain/ids.ts";
 import type { Row } from "../domain/ledger.ts";
@@ -123,7 +123,7 @@ export interface Stamp {
 export interface Secrecy {
   readonly salt: () => string;
   readonly namelessAct: (act: string, row: object) => string;
-  /** Stands for a title in an id: the same on every box, and guessed by nobody else. Absent: the title itself does. */
+  /** Replaces a title in an id: the same on every box, and not to be guessed elsewhere. Absent: the id holds the title itself. */
   readonly mark?: (title: string) => string;
 }
 

@@ -10,6 +10,7 @@ const done = { done: true } as const;
 /** Alerts of one device at once: a printer has about ten supplies. */
 const mostAlerts = 40;
 
+/** Records that a box sees an alert, or no longer does. The alert ends when no box sees it. */
 export function reportAlert(command: Command<"report-alert">, view: View): { done: true } {
   const { box, device, until } = command;
   const all = view.get(keys.alerts(device)) ?? [];

@@ -41,6 +41,7 @@ export function recallAllowance({ box, account }: Command<"recall-allowance">, v
   return { done: true };
 }
 
+/** Current epoch of a box; 1 where none is recorded. */
 export const epochOf = (view: View, box: BoxId): number => view.get(keys.epoch(box))?.epoch ?? 1;
 
 interface AllowanceKey {
@@ -57,6 +58,7 @@ export function current(view: View, { box, account, epoch }: AllowanceKey): Allo
   return undefined;
 }
 
+/** Deletes an allowance, and frees in its account what was still set aside. */
 export function release(view: View, record: Allowance): void {
   const account = view.get(keys.account(record.account));
   if (account) view.put(keys.account(account.id), { ...account, allowances: money(account.allowances - outstanding(record)) });

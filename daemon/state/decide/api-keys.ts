@@ -10,8 +10,10 @@ import { audit } from "./users.ts";
 const done = { done: true } as const;
 const all = (view: View): Readonly<Record<string, ApiKey>> => view.get(keys.apiKeys) ?? {};
 
+/** Finds an API key by its name, also an expired one. */
 export const apiKeyOf = (view: View, name: string): ApiKey | undefined => (Object.hasOwn(all(view), name) ? all(view)[name] : undefined);
 
+/** Adds an API key by its hash. Refuses a name that is taken, and too many keys. */
 export function addApiKey(command: Command<"add-api-key">, view: View, { at }: Stamp): ApiKey | Refusal {
   const { name, hash, scopes, endsAt } = command.key;
   if (apiKeyOf(view, name)) return refuse("already-exists", { kind: "api-key", name });
@@ -22,6 +24,7 @@ export function addApiKey(command: Command<"add-api-key">, view: View, { at }: S
   return key;
 }
 
+/** Revokes an API key by deleting it. */
 export function endApiKey(command: Command<"end-api-key">, view: View): { done: true } | Refusal {
   if (!apiKeyOf(view, command.key)) return refuse("no-such-thing", { kind: "api-key", name: command.key });
   const { [command.key]: _ended, ...rest } = all(view);
@@ -30,6 +33,7 @@ export function endApiKey(command: Command<"end-api-key">, view: View): { done: 
   return done;
 }
 
+/** Records when an API key was last used. */
 export function seeApiKey({ key: name }: Command<"see-api-key">, view: View, { at }: Stamp): { done: true } {
   const key = apiKeyOf(view, name);
   if (key) view.put(keys.apiKeys, { ...all(view), [name]: { ...key, seenAt: at } });

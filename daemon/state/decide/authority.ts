@@ -1,4 +1,4 @@
-// Authority of observers: what a box that does not vote may request. Its disk belongs to whoever takes it, so it is believed about jobs,
+// Authority of observers: what a box that does not vote may request. Its disk may be stolen, so it is believed about jobs,
 // cards and printers, and needs a user's browser session, opened by a voter, for anything else.
 import { isKeyOver, keyOfActor } from "../../domain/api-key.ts";
 import { type Money, money } from "../../domain/money.ts";
@@ -74,7 +74,7 @@ export const needs: { readonly [N in CommandName]: Need } = {
   "remove-delegation": "person",
   "set-source": "administrator",
   "remove-source": "administrator",
-  // Any box that votes may read a directory.
+  // Any voter may read a directory.
   "begin-run": "voter",
   "end-run": "voter",
   "sync-person": "voter",
@@ -189,6 +189,7 @@ export const needs: { readonly [N in CommandName]: Need } = {
 /** Fields that users may change about themselves; the rest needs an administrator. */
 const ownFields: ReadonlySet<string> = new Set(["email", "release", "titlesHidden", "moreTime", "password", "pin", "language"]);
 
+/** Says whether the box that requests a command is an observer. */
 export const observes = (view: View, { box }: Pick<Stamp, "box">): boolean => view.get(keys.box(box))?.role === "observer";
 
 /**

@@ -1,4 +1,4 @@
-// Books one fact of a box's journal: as it stands where it still fits, otherwise in suspense. It already happened, so it is never refused.
+// Books one fact of a box's journal: unchanged where it still fits, otherwise in suspense. It already happened, so it is never refused.
 import { left, post } from "../../domain/account.ts";
 import { assert } from "../../domain/bug.ts";
 import { defined } from "../../domain/defined.ts";
@@ -174,7 +174,7 @@ function bookReservation(
   if (reservation.holds.some(({ account }) => !view.get(keys.account(account)))) return;
   const holds = reservation.holds.map((hold) => (hold.allowance === undefined ? setAside(view, hold) : hold));
   view.put(keys.reservation(id), { ...reservation, holds });
-  // Its job may be over, or be printed elsewhere from a copy: then it stands for itself.
+  // Its job may be over, or be printed elsewhere from a copy: then the reservation is booked without it.
   if (job && job.reservation === undefined)
     view.put(keys.job(job.id), {
       ...{ ...job, reservation: id, printer, ticket: command.ticket ?? job.ticket },
@@ -200,7 +200,7 @@ function bookSettled(drain: Drain, view: View, fact: Extract<JournalFact, { kind
   if (view.get(keys.resolve(id)) === "settled" || hasEnded(view, of.job, past, id)) return; // told before, unheard
   const amount = settlement.charges.reduce((sum, charge) => sum + charge.amount, 0);
   if (amount === 0) return;
-  // The print came out, but the box was declared dead meanwhile.
+  // The print came out, but the box was declared dead before it reported that.
   const row = { kind: "charge", by, user: of.user ?? ("" as never), login: of.login ?? "", reservation: id, job: of.job } as const;
   suspend(drain, view, {
     act: `settle.${id}`,

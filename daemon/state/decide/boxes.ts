@@ -24,6 +24,7 @@ const longestIssuer = 300;
 /** Limit of all names and fingerprints as JSON; a key takes some sixty characters. */
 const longestKeys = 2_000;
 
+/** Records the hash of a token that lets one box join: a new one, one from a list, or one that replaces another. */
 export function addJoinToken(command: Command<"add-join-token">, view: View, stamp: Stamp): { done: true } | Refusal {
   const { hash, replaces, invited } = command;
   if (invited && levelOf(view.get(keys.meta)) < invitedFrom) return refuse("upgrade-under-way");
@@ -157,6 +158,7 @@ function asRole(box: BoxRecord, role: BoxRole): BoxRecord {
   return { ...rest, serials, role, revoked: [...new Set([...serials, ...revoked])].slice(0, 2 * mostSerials) };
 }
 
+/** Lets a box become a voter; a second time changes nothing. */
 export function promoteBox(command: Command<"promote-box">, view: View): { done: true } | Refusal {
   const box = view.get(keys.box(command.box));
   if (!box || box.removed) return refuse("no-such-thing", { kind: "box", name: command.box });
@@ -166,6 +168,7 @@ export function promoteBox(command: Command<"promote-box">, view: View): { done:
   return done;
 }
 
+/** Removes a box from the cluster for ever, and ends its alerts. */
 export function removeBox(command: Command<"remove-box">, view: View, stamp: Stamp): { done: true } | Refusal {
   const former = view.get(keys.box(command.box));
   if (!former) return refuse("no-such-thing", { kind: "box", name: command.box });
@@ -175,6 +178,7 @@ export function removeBox(command: Command<"remove-box">, view: View, stamp: Sta
   return done;
 }
 
+/** Turns a voter into an observer, and records the box that replaces it. */
 export function demoteBox(command: Command<"demote-box">, view: View): { done: true } | Refusal {
   const [box, standIn] = [view.get(keys.box(command.box)), view.get(keys.box(command.standIn))];
   if (!box || box.removed || !standIn) return refuse("no-such-thing", { kind: "box", name: command.box });

@@ -13,6 +13,7 @@ import { audit } from "./users.ts";
 const done = { done: true } as const;
 /** The sixteen fields of a user show two; a lost one stays listed until removed. */
 const mostCards = 8;
+/** Says whether a user has as many cards as one may have. */
 export const isFull = (cards: readonly string[]): boolean => cards.length >= mostCards;
 const longestAgent = 200;
 
@@ -21,6 +22,7 @@ const openUser = (view: View, id: User["id"]): User | Refusal => {
   return user && !user.closed ? user : refuse("no-such-thing", { kind: "user", name: id });
 };
 
+/** Gives a card to a user, or changes its end. Another user's card is refused while it is valid, and taken from them afterwards. */
 export function addCard(command: Command<"add-card">, view: View, stamp: Stamp): User | Refusal {
   const user = openUser(view, command.user);
   if ("refused" in user) return user;
@@ -49,6 +51,7 @@ function takeBack(view: View, id: User["id"], index: string): void {
   if (holder) view.put(keys.user(id), { ...holder, cards: holder.cards.filter((card) => card !== index) });
 }
 
+/** Takes a card from a user; its number is free again. */
 export function removeCard(command: Command<"remove-card">, view: View): User | Refusal {
   const user = openUser(view, command.user);
   if ("refused" in user) return user;
@@ -80,6 +83,7 @@ export function setCode(command: Command<"set-code">, view: View): User | Refusa
   return changed;
 }
 
+/** Takes a user's code away, if it is still the one that the command names. */
 export function removeCode(command: Command<"remove-code">, view: View): User | Refusal {
   const user = openUser(view, command.user);
   if ("refused" in user) return user;
@@ -109,17 +113,20 @@ export function openSession(command: Command<"open-session">, view: View, stamp:
   return done;
 }
 
+/** Records when a browser's session was last used. */
 export function seeSession({ hash: id }: Command<"see-session">, view: View, stamp: Stamp): { done: true } {
   const session = view.get(keys.session(id));
   if (session) view.put(keys.session(id), { ...session, seenAt: stamp.at });
   return done;
 }
 
+/** Signs a browser out by deleting its session. */
 export function endSession({ hash: id }: Command<"end-session">, view: View): { done: true } {
   if (view.get(keys.session(id))) view.delete(keys.session(id));
   return done;
 }
 
+/** Binds a screen to a terminal, by the hash of its token. */
 export function addScreen(command: Command<"add-screen">, view: View, stamp: Stamp): { done: true } | Refusal {
   const { hash: id, terminal } = command;
   if (!view.get(keys.terminal(terminal))) return refuse("no-such-thing", { kind: "terminal", name: terminal });
@@ -128,6 +135,7 @@ export function addScreen(command: Command<"add-screen">, view: View, stamp: Sta
   return done;
 }
 
+/** Revokes the token of a screen. */
 export function removeScreen(command: Command<"remove-screen">, view: View): { done: true } {
   const screen = view.get(keys.screen(command.hash));
   if (!screen) return done;
@@ -136,6 +144,7 @@ export function removeScreen(command: Command<"remove-screen">, view: View): { d
   return done;
 }
 
+/** Records the token of a user's personal address of a queue, by its hash. */
 export function addQueueToken(command: Command<"add-queue-token">, view: View, stamp: Stamp): { done: true } | Refusal {
   const user = openUser(view, command.user);
   if ("refused" in user) return user;
@@ -146,6 +155,7 @@ export function addQueueToken(command: Command<"add-queue-token">, view: View, s
   return done;
 }
 
+/** Revokes a personal address of a queue. That of another user is refused as unknown. */
 export function removeQueueToken(command: Command<"remove-queue-token">, view: View): { done: true } | Refusal {
   const token = view.get(keys.token(command.hash));
   if (token?.user !== command.user) return refuse("no-such-thing", { kind: "personal queue", name: "" });

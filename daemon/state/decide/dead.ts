@@ -10,6 +10,7 @@ import { audit } from "./users.ts";
 /** Each reservation writes an account, a job, itself and how it ended; each allowance itself and an account. 512 fit. */
 export const mostListed = 60;
 
+/** Begins a box's next epoch, and frees the listed reservations and allowances of its earlier ones. May be repeated with more. */
 export function declareDead(command: Command<"declare-dead">, view: View): { done: true } | Refusal {
   const { box, epoch, reason } = command;
   const record = view.get(keys.epoch(box));

@@ -16,6 +16,7 @@ import { audit } from "./users.ts";
 const mayGive = ({ by }: Command<"set-delegation" | "remove-delegation">, { login }: User): boolean =>
   by.kind === "operator" || (by.kind === "user" && by.name === login);
 
+/** Gives or renews a delegation between two present users. Its end must be in the future, and within the longest time. */
 export function setDelegation(command: Command<"set-delegation">, view: View, { at }: Stamp): Delegation | Refusal {
   const [from, to] = [view.get(keys.user(command.user)), view.get(keys.user(command.to))];
   if (!from || !isPresent(from, at)) return refuse("no-such-thing", { kind: "user", name: command.user });
@@ -30,6 +31,7 @@ export function setDelegation(command: Command<"set-delegation">, view: View, { 
   return delegation;
 }
 
+/** Ends a delegation; one that does not exist is no refusal. */
 export function removeDelegation(command: Command<"remove-delegation">, view: View): { done: true } | Refusal {
   const [from, to] = [view.get(keys.user(command.user)), view.get(keys.user(command.to))];
   if (!view.get(keys.delegation(command.user, command.to))) return { done: true };
@@ -41,7 +43,7 @@ export function removeDelegation(command: Command<"remove-delegation">, view: Vi
 
 /**
  * Says whether a user may release a job at a printer: its owner, whom the owner named, an operator of the owner's site or department, or
- * somebody whose group has the right "Admin" at that printer. Those others print it as its owner sent it.
+ * a user whose group has the right "Admin" at that printer. Those others print it as its owner sent it.
  */
 export function mayReleaseAsUser(view: Pick<View, "get" | "at">, job: Job, { name }: Actor, printer: PrinterName): boolean {
   const owner = job.sender.user === undefined ? undefined : view.get(keys.user(job.sender.user));

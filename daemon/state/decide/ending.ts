@@ -46,6 +46,7 @@ export interface Ending {
   >;
 }
 
+/** Deletes a job with its resolve keys, and appends the row that says how it ended. */
 export function endJob(view: View, ending: Ending): void {
   const { job, ended, by, reason, printed } = ending;
   const owner = job.sender.user === undefined ? undefined : view.get(keys.user(job.sender.user));
@@ -102,7 +103,7 @@ function reportOf(view: View, owner: User | undefined, ending: Ending): JobRepor
   };
 }
 
-/** Paper and price of a document that nobody fetched, at the first printer of its queue. */
+/** Paper and price of a document that was never released, at the first printer of its queue. */
 function notReleased(view: View, owner: User | undefined, { queue, document, ticket }: Job): Savings | undefined {
   const first = view.get(keys.queue(queue))?.printers[0];
   const printer = first && view.get(keys.printer(first));
@@ -141,11 +142,11 @@ export function endingOf(view: View, job: JobId, past: EarlierRows): JobRow | un
   return rows.find((row): row is JobRow => row?.kind === "job");
 }
 
-/** With `by`: that it ended by this release. */
+/** Says whether a row records the end of a job; with `by`, its end by this release. */
 export function hasEnded(view: View, job: JobId, past: EarlierRows, by?: ReservationId): boolean {
   const row = endingOf(view, job, past);
   return row !== undefined && (by === undefined || row.reservation === by);
 }
 
-/** The act that ends a job: it leaves one row, in the outbox until it is in the books for ever. */
+/** Id of the act that ends a job: it leaves one row, in the outbox until it is in the ledger for ever. */
 export const endOf = (job: JobId): CommandId => `job.${job}` as CommandId;

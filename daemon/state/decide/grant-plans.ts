@@ -13,6 +13,7 @@ const mostPlans = 200;
 /** Each writes an account and two rows: 512 operations fit into a transaction. */
 const mostBooked = 100;
 
+/** Books the grants that are due or have ended for these users, a limited number at a time. */
 export function bookGrants({ users }: Command<"book-grants">, view: View): { done: true } | Refusal {
   if (users.length > mostBooked) return refuse("bad-input", { field: "users", detail: "too-many", n: mostBooked });
   for (const id of users) {

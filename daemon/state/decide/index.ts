@@ -131,7 +131,7 @@ function isRemoved(view: View, { box }: Stamp): boolean {
 /** Answers where receipts are never trimmed: they alone say what was done. */
 const nothingTrimmed: EarlierRows = () => [];
 
-/** The same command id is the same act: the answer is given again, from its receipt or the books, and other content under it is refused. */
+/** Decides a command once for its id: the answer is given again, from its receipt or the ledger, and other content under it is refused. */
 function once(command: Command, id: CommandId, view: View, stamp: Stamp, past: EarlierRows): Outcome {
   const fingerprint = fingerprintOf(command);
   const before = view.get(keys.receipt(id));

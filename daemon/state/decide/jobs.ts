@@ -41,6 +41,7 @@ export function acceptJob(command: Command<"accept-job">, view: View, _stamp: St
   return command.job;
 }
 
+/** Records what inspection found in a job's document, and notifies the owner if it cannot be printed. */
 export function describeDocument(command: Command<"describe-document">, view: View): Job | Refusal {
   const job = view.get(keys.job(command.job));
   if (!job) return notFound;
@@ -55,6 +56,7 @@ export function describeDocument(command: Command<"describe-document">, view: Vi
   return described;
 }
 
+/** Changes a held job: its ticket, title, hold, activity or fields. Only operators change one that belongs to an order. */
 export function changeJob(command: Command<"change-job">, view: View): Job | Refusal {
   const job = view.get(keys.job(command.job));
   if (!job) return notFound;
@@ -116,8 +118,8 @@ export function claimJob(command: Command<"claim-job">, view: View): Job | Refus
 }
 
 /**
- * Gives a waiting job to a user, whoever owned it before. It is priced and authorised again when it is released. The new owner has not sent
- * it, so it never prints by itself.
+ * Gives a waiting job to a user, also one that another user owned. It is priced and authorised again when it is released. The new owner has
+ * not sent it, so it never prints by itself.
  */
 export function assignJob(command: Command<"assign-job">, view: View): Job | Refusal {
   const job = view.get(keys.job(command.job));
@@ -177,6 +179,7 @@ function own(command: Command, view: View, job: Job, act: string, reason?: strin
   return owned;
 }
 
+/** Marks a held job as being deleted for `ms`, so that no box releases it; 0 undoes that. */
 export function deleteLater({ job: id, ms, by }: Command<"delete-later">, view: View): Job | Refusal {
   const job = view.get(keys.job(id));
   if (!job) return notFound;
@@ -200,6 +203,7 @@ export function warnExpiry({ job: id, until }: Command<"warn-expiry">, view: Vie
   return { done: true };
 }
 
+/** Cancels a job that is not being printed. Operators cannot cancel one that its sender may still claim. */
 export function cancelJob(command: Command<"cancel-job">, view: View): { done: true } | Refusal {
   const job = view.get(keys.job(command.job));
   if (!job) return notFound;

@@ -10,6 +10,7 @@ import type { EarlierRows } from "./repeat.ts";
 
 const removalOf = (user: UserId): CommandId => `removed.${user}` as CommandId;
 
+/** Removes a closed user and their account once the retention is over. Refused while money is left, or a source still has them. */
 export function removeUser(command: Command<"remove-user">, view: View, { at }: Stamp, past: EarlierRows): { removed: boolean } | Refusal {
   const { user: id, linked, by } = command;
   const user = view.get(keys.user(id));
@@ -32,7 +33,7 @@ export function removeUser(command: Command<"remove-user">, view: View, { at }: 
   ];
   for (const key of theirs) if (view.get(key) !== undefined) view.delete(key);
   for (const source of linked) if (view.get(keys.linked(source)) === id) view.delete(keys.linked(source));
-  // By their id: their name has left the history of jobs.
+  // The row names them by their id: their name has left the history of jobs.
   if (!wasRemoved(view, id, past)) view.append(removalOf(id), { kind: "audit", act: "user removed", subject: id, by });
   return { removed: true };
 }

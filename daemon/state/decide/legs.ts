@@ -15,6 +15,7 @@ export const customerLeg = (after: Account, amount: Money): Leg => ({
   balance: after.balance,
 });
 
+/** Leg that balances an amount of money on another account; never -0. */
 export const contraLeg = (account: AccountId, amount: Money): Leg => ({ account, currency: "money", amount: amount === 0 ? 0 : -amount });
 
 /** User of a row, with the department of that day: history keeps it when they move. */

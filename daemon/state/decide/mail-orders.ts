@@ -35,6 +35,7 @@ export function orderMessage(view: View, user: User, event: NoticeEvent, message
     order(view, { id: `${user.id} ${message.id}`, kind: "message", user: user.id, message });
 }
 
+/** Adds a browser's address for push messages to a user; the oldest make room. */
 export function addPush({ user, push }: Command<"add-push">, view: View): { done: true } | Refusal {
   if (!view.get(keys.user(user))) return refuse("no-such-thing", { kind: "user", name: user });
   const others = (view.get(keys.pushAddresses(user)) ?? []).filter(({ endpoint }) => endpoint !== push.endpoint);
@@ -42,6 +43,7 @@ export function addPush({ user, push }: Command<"add-push">, view: View): { done
   return done;
 }
 
+/** Forgets one of a user's addresses for push messages. */
 export function removePush({ user, endpoint: gone }: Command<"remove-push">, view: View): { done: true } {
   const before = view.get(keys.pushAddresses(user)) ?? [];
   const after = before.filter(({ endpoint }) => endpoint !== gone);
@@ -67,6 +69,7 @@ const takingMs = 10 * 60_000;
 /** Mail servers deliver again for up to five days. */
 const [mostReceived, receivedMs] = [1_000, 5 * 24 * 60 * 60_000];
 
+/** Lets one box take a received mail, or marks it as done: a mail that is delivered twice is taken once. */
 export function claimReceivedMail(
   { mail, isOver: ended }: Command<"claim-received-mail">,
   view: View,

@@ -14,6 +14,7 @@ import type { EarlierRows } from "./repeat.ts";
 
 const done = { done: true } as const;
 
+/** Sets the default notifications, for users who chose nothing. */
 export function setNotices({ notices }: Command<"set-notices">, view: View): { done: true } {
   const before = view.get(keys.notices);
   const after = { ...before, ...notices };
@@ -21,6 +22,7 @@ export function setNotices({ notices }: Command<"set-notices">, view: View): { d
   return done;
 }
 
+/** Sets how a user is notified of one event, and whether by mail. Without `notice` the default holds again. */
 export function chooseNotice({ user: id, event, notice, mail }: Command<"choose-notice">, view: View): User | Refusal {
   const user = view.get(keys.user(id));
   if (!user || user.closed) return refuse("no-such-thing", { kind: "user", name: id });
@@ -68,6 +70,7 @@ function change(view: View, user: UserId, to: (message: Message) => readonly Mes
 /** A client that tries again at once means the same job: it is told once a minute. */
 const againMs = 60_000;
 
+/** Notifies a user of a refused document: the same refusal of the same title once a minute. */
 export function tellRefusal(command: Command<"tell-refusal">, view: View, { secrecy }: Stamp, past: EarlierRows): { done: true } {
   const { user: id, title, refusal, job, strength = "none", by } = command;
   const user = view.get(keys.user(id));
@@ -88,6 +91,7 @@ export function tellRefusal(command: Command<"tell-refusal">, view: View, { secr
 
 type MessageContent = Omit<Message, "at" | "event" | "notice">;
 
+/** Notifies a user of an event, in the ways that they chose or the defaults give. */
 export function tell(view: View, user: User, event: NoticeEvent, facts: MessageContent): void {
   const notice = noticeOf(view, user, event);
   orderMessage(view, user, event, { ...facts, event, notice: "info", at: view.at }, notice !== "none");

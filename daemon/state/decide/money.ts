@@ -12,6 +12,7 @@ import { move, moveWithRow } from "./movement.ts";
 import { keepReceipt, openTillOf, recordAtTill } from "./tills.ts";
 import { vatPaid } from "./vat.ts";
 
+/** Credits a payment to a user. At a till it is also a line of that till, with a receipt. */
 export function topUp(command: Command<"top-up">, view: View, stamp: Stamp): Outcome<"top-up"> {
   const { amount, by, till: asked, after } = command;
   if (amount <= 0) return refuse("bad-input", { field: "amount", detail: "positive" });
@@ -25,11 +26,13 @@ export function topUp(command: Command<"top-up">, view: View, stamp: Stamp): Out
   return isRefusal(moved) ? moved : keepReceipt(view, command, { ...moved, ...names, form: asked.form });
 }
 
+/** Corrects a user's balance, up or down, against the account of adjustments. */
 export const adjust = (command: Command<"adjust">, view: View, stamp: Stamp): { balance: Money } | Refusal =>
   command.amount === 0
     ? refuse("bad-input", { field: "amount", detail: "not-zero" })
     : move(command, view, stamp, { kind: "adjustment", against: adjustments });
 
+/** Gives a user granted money, whose end must not have passed. */
 export function grantCredit(command: Command<"grant-credit">, view: View, stamp: Stamp): { balance: Money } | Refusal {
   const { amount, next, zone } = command;
   if (amount <= 0) return refuse("bad-input", { field: "amount", detail: "positive" });

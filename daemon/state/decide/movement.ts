@@ -28,6 +28,7 @@ interface Movement {
   readonly most?: Money | "any";
 }
 
+/** Moves credit as `moveWithRow` does, and answers only the new balance. */
 export function move(...asked: Parameters<typeof moveWithRow>): { balance: Money } | Refusal {
   const moved = moveWithRow(...asked);
   return isRefusal(moved) ? moved : { balance: moved.balance };

@@ -13,6 +13,7 @@ import { isStale, nextVersion } from "./versions.ts";
 /** A folder of the machine by its whole path, or one on a file server. */
 const isFolder = (path: string): boolean => (path.startsWith("//") ? folderPath.test(path) : /^\/[^\0]+$/.test(path));
 
+/** Sets the plan of nightly backups, which needs a passphrase. Another folder begins a new list of files. */
 export function setNightlyBackup(command: Command<"set-nightly-backup">, view: View): NightlyBackup | Refusal {
   const before = view.get(keys.nightlyBackup);
   if (isStale(command, before)) return refuse("changed-meanwhile");
@@ -32,6 +33,7 @@ export function setNightlyBackup(command: Command<"set-nightly-backup">, view: V
   return after;
 }
 
+/** Ends nightly backups, and forgets their secrets. */
 export function removeNightlyBackup(command: Command<"remove-nightly-backup">, view: View): { done: true } {
   const before = view.get(keys.nightlyBackup);
   if (!before) return { done: true };
@@ -50,13 +52,14 @@ export function beginNightlyBackup({ box, asked }: Command<"begin-nightly-backup
   return { mine: true };
 }
 
+/** Records how a nightly backup ended: its file or its failure, and the old files that are gone. */
 export function endNightlyBackup(command: Command<"end-nightly-backup">, view: View): { done: true } {
   const { box, folder, file, failure, gone = [] } = command;
   const plan = view.get(keys.nightlyBackup);
   if (!plan) return { done: true };
   const { running, failure: before, ...kept } = plan;
   const others = running?.box === box ? undefined : running;
-  // Set up anew meanwhile: what became of the former folder says nothing of this one.
+  // The folder was changed during the backup: what became of the former one says nothing of this one.
   if (plan.folder !== folder) {
     view.put(keys.nightlyBackup, { ...kept, ...defined({ running: others, failure: before }) });
     return { done: true };

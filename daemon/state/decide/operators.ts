@@ -139,7 +139,7 @@ export function refusesOperator(command: Command, view: View, stamp: Stamp, past
   return refusesTaking(command, view, user, isSeen);
 }
 
-/** A key acts within its scopes, and takes over nobody who has a role. */
+/** A key acts within its scopes, and takes over no user who has a role. */
 function refusesKey(command: Command, name: string, view: View, { at }: Stamp): Refusal | undefined {
   const key = apiKeyOf(view, name);
   if (!key || isKeyOver(key, at)) return notAllowed;
@@ -162,7 +162,7 @@ function shutsOut(command: Command, { id }: User): boolean {
 }
 
 function permissionFor(command: Command): Permission | undefined {
-  // A list proves nobody's password, as a directory does.
+  // A list proves no password, as a directory does.
   if (command.name === "set-source" && command.source.kind === "list") return "people.import";
   if (command.name !== "change-user") return needed[command.name] as Permission | undefined;
   const fields = Object.keys(command.change);
@@ -171,7 +171,7 @@ function permissionFor(command: Command): Permission | undefined {
   return fields.every((field) => field === "pin") ? "cards.change" : "people.change";
 }
 
-/** People whose affairs the command changes. undefined: somebody unknown, or a job of nobody. None: it concerns no person. */
+/** People whose affairs the command changes. undefined: an unknown user, or a job without an owner. None: it concerns no person. */
 function concerned(command: Command, view: View, past: EarlierRows): readonly (Pick<User, "site" | "department"> | undefined)[] {
   if (command.name === "add-user") return [command];
   const person = (id: UserId | undefined): User | undefined => (id === undefined ? undefined : view.get(keys.user(id)));
@@ -198,7 +198,7 @@ const unseen = (command: Command): Refusal => {
   return refuse("no-such-thing", { kind: "user", name: "user" in command ? command.user : "" });
 };
 
-/** Keeps roles from growing: nobody gives one, or a scope, that they do not have, and nobody takes over the account of who has more. */
+/** Keeps roles from growing: an operator gives no role or scope that they lack, and takes over no user who has more. */
 function refusesTaking(
   command: Command,
   view: View,

@@ -18,6 +18,7 @@ import { tellSurely } from "./messages.ts";
 /** States of which the person hears: the others are their own acts. */
 const told: ReadonlySet<OrderState> = new Set<OrderState>(["quoted", "printed", "refused"]);
 
+/** Stores an order in a new state, and notifies its owner of the states that concern them. */
 export function putOrder(view: View, before: PrintRoomOrder, state: OrderState): PrintRoomOrder {
   const order: PrintRoomOrder = { ...before, state, changedAt: view.at };
   view.put(keys.order(order.id), order);

@@ -15,6 +15,7 @@ import { cancelOrder, captureOrder, putOrder } from "./order-holds.ts";
 import { audit } from "./users.ts";
 import { isStale, nextVersion } from "./versions.ts";
 
+/** Opens or closes the print room, and sets the papers and bindings that it offers. */
 export function setPrintRoom(command: Command<"set-print-room">, view: View): PrintRoom | Refusal {
   const before = view.get(keys.printRoom);
   if (isStale(command, before)) return refuse("changed-meanwhile");
@@ -30,6 +31,7 @@ export function setPrintRoom(command: Command<"set-print-room">, view: View): Pr
 const notPossible = refuse("order-state");
 const noOrder = (name: string): Refusal => refuse("no-such-thing", { kind: "order", name });
 
+/** Turns a user's held job into an order of the print room. A repeated request answers the same order. */
 export function placeOrder(command: Command<"place-order">, view: View, { at }: Stamp): PrintRoomOrder | Refusal {
   const { user, order: id, job: jobId, wish } = command;
   const before = view.get(keys.order(id));
@@ -52,6 +54,7 @@ export function placeOrder(command: Command<"place-order">, view: View, { at }: 
   return order;
 }
 
+/** Gives an order its price; without a price the print room refuses it. */
 export function quoteOrder({ user, order: id, price, answer }: Command<"quote-order">, view: View): PrintRoomOrder | Refusal {
   const order = view.get(keys.order(id));
   if (order?.user !== user) return noOrder(id);
@@ -63,6 +66,7 @@ export function quoteOrder({ user, order: id, price, answer }: Command<"quote-or
   return putOrder(view, { ...asked, ...words, price }, "quoted");
 }
 
+/** Accepts the quoted price, which is then set aside; without a price the owner cancels the order. */
 export function answerOrder({ user, order: id, price }: Command<"answer-order">, view: View): PrintRoomOrder | Refusal {
   const order = view.get(keys.order(id));
   if (order?.user !== user) return noOrder(id);
@@ -81,6 +85,7 @@ export function answerOrder({ user, order: id, price }: Command<"answer-order">,
   return putOrder(view, order, "accepted");
 }
 
+/** Marks an accepted order as printed, which charges it and ends its job, or a printed one as collected. */
 export function finishOrder({ user, order: id, state, by }: Command<"finish-order">, view: View): PrintRoomOrder | Refusal {
   const order = view.get(keys.order(id));
   if (order?.user !== user) return noOrder(id);

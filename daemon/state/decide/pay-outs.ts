@@ -1,4 +1,4 @@
-// Credit that leaves an account in another way than by printing: paid out in money, or given to somebody else.
+// Credit that leaves an account in another way than by printing: paid out in money, or given to another user.
 import { ownMoney } from "../../domain/account.ts";
 import { defined } from "../../domain/defined.ts";
 import { payouts, transfers, userAccount } from "../../domain/ids.ts";
@@ -26,6 +26,7 @@ function refusesBeyond(view: View, { user, amount }: Pick<Command<"pay-out">, "u
   return amount > own ? refuse("bad-input", { field: "amount", detail: "most-money", total: own }) : undefined;
 }
 
+/** Books a pay-out of a user's own money; granted money is never paid out. */
 export const payOut = (command: Command<"pay-out">, view: View, stamp: Stamp): { balance: Money } | Refusal =>
   refusesBeyond(view, command) ??
   move(moving(command, money(-command.amount)), view, stamp, { kind: "adjustment", against: payouts, names: { means: "pay-out" } });
@@ -46,6 +47,7 @@ export function transfer(command: Command<"transfer">, view: View, stamp: Stamp)
   return isRefusal(taken) ? taken : given;
 }
 
+/** Allows or forbids transfers of credit between users. */
 export function setTransfers(command: Command<"set-transfers">, view: View): { done: true } {
   const before = view.get(keys.transfers);
   if ((before?.open ?? false) !== command.open) {

@@ -19,6 +19,7 @@ import { isStale, nextVersion } from "./versions.ts";
 
 const done = { done: true } as const;
 
+/** Adds or changes a contract with a payment provider. Its secrets are a record of their own. */
 export function setPaymentContract(command: Command<"set-payment-contract">, view: View): PaymentContract | Refusal {
   const { contract, secrets } = command;
   const { name } = contract;
@@ -33,6 +34,7 @@ export function setPaymentContract(command: Command<"set-payment-contract">, vie
   return after;
 }
 
+/** Removes a contract with a payment provider, and its secrets. */
 export function removePaymentContract(command: Command<"remove-payment-contract">, view: View): { done: true } {
   const { contract } = command;
   if (!view.get(keys.contract(contract))) return done;
@@ -44,6 +46,7 @@ export function removePaymentContract(command: Command<"remove-payment-contract"
 
 const noPayment = (name: string): Refusal => refuse("no-such-thing", { kind: "payment", name });
 
+/** Records an open payment under an existing contract. A repeated request answers the same payment. */
 export function beginPayment({ payment }: Command<"begin-payment">, view: View): Payment | Refusal {
   const before = view.get(keys.payment(payment.id));
   if (before) return before;
@@ -64,6 +67,7 @@ export function changePayment({ payment: id, change }: Command<"change-payment">
   return changed;
 }
 
+/** Credits a live payment to its user, once, and moves it from the open ones to the paid ones. */
 export function creditPayment(command: Command<"credit-payment">, view: View, { at }: Stamp): { balance: Money } | Refusal {
   const { id, payment: payed, user: who, amount, reason, by } = command;
   const user = view.get(keys.user(who));
@@ -84,6 +88,7 @@ export function creditPayment(command: Command<"credit-payment">, view: View, { 
   return { balance: after.balance };
 }
 
+/** Takes back what a provider reversed of a payment, even into debt. `total` is all reversed so far: only the rest is booked. */
 export function reversePayment(command: Command<"reverse-payment">, view: View): { balance: Money } | Refusal {
   const { id, payment: payed, user: who, total, reason, by } = command;
   const payment = view.get(keys.paid(who, payed));

@@ -37,6 +37,7 @@ export interface PricedJob {
 
 type Reads = Pick<View, "get" | "at">;
 
+/** Checks and prices the release of a job at one printer, without writing anything. */
 export function priceRelease(
   view: Reads,
   job: Job,

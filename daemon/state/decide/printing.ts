@@ -20,7 +20,7 @@ type PrintingOutcome = typeof done | Refusal;
 export const defaultPrice = "default" as PriceName;
 /** The widest share a size may cost: a hundred times A4. */
 const mostPermille = 100_000;
-/** In one sentence. */
+/** Most names in one sentence. */
 const mostNamed = 5;
 
 const badName = (field: string): Refusal => refuse("bad-input", { field, detail: "name" });
@@ -35,6 +35,7 @@ function changed(view: View, command: Command, act: string, subject: string, det
   return done;
 }
 
+/** Adds or changes a printer. With another address its capabilities and its way of counting are forgotten. */
 export function setPrinter(command: Command<"set-printer">, view: View): PrintingOutcome {
   if (!isName(command.printer)) return badName("printer");
   if (
@@ -55,7 +56,7 @@ export function setPrinter(command: Command<"set-printer">, view: View): Printin
   const snmp = command.snmp ?? reader ?? "none";
   const hours = command.open ?? openBefore;
   const open = hours?.hours.length === 0 ? undefined : hours;
-  // Asked again what it can do, it is still the same printer.
+  // A printer that is asked again what it can do is still the same printer.
   const isSame =
     before?.uri === command.uri &&
     before.price === price &&
@@ -95,6 +96,7 @@ function isAnotherModel({ capabilities: before }: Printer, now: Capabilities | u
   return !old.includes(its) && !its.includes(old);
 }
 
+/** Records what a printer can do and how it counts. Another model loses the way of counting that was measured before. */
 export function reportPrinter(command: Command<"report-printer">, view: View): PrintingOutcome {
   const before = view.get(keys.printer(command.printer));
   if (!before) return unknown("printer", command.printer);
@@ -107,6 +109,7 @@ export function reportPrinter(command: Command<"report-printer">, view: View): P
   return done;
 }
 
+/** Removes a printer and ends its alerts. Refused while a queue of `usedBy` has it. */
 export function removePrinter(command: Command<"remove-printer">, view: View): PrintingOutcome {
   if (!view.get(keys.printer(command.printer))) return unknown("printer", command.printer);
   for (const name of command.usedBy) {
@@ -117,6 +120,7 @@ export function removePrinter(command: Command<"remove-printer">, view: View): P
   return changed(view, command, "printer removed", command.printer);
 }
 
+/** Adds or changes a queue; only a pull queue has several printers. It becomes the default one where there is none. */
 export function setQueue(command: Command<"set-queue">, view: View): Queue | Refusal {
   const before = view.get(keys.queue(command.queue.name));
   if (isStale(command, before)) return stale(command, "queue", command.queue.name);
@@ -132,6 +136,7 @@ export function setQueue(command: Command<"set-queue">, view: View): Queue | Ref
   return queue;
 }
 
+/** Removes a queue. If it was the default one, there is none afterwards. */
 export function removeQueue(command: Command<"remove-queue">, view: View): PrintingOutcome {
   if (!view.get(keys.queue(command.queue))) return unknown("queue", command.queue);
   view.delete(keys.queue(command.queue));
@@ -139,6 +144,7 @@ export function removeQueue(command: Command<"remove-queue">, view: View): Print
   return changed(view, command, "queue removed", command.queue);
 }
 
+/** Adds or changes a price profile, at once or from a later time. */
 export function setPrice(command: Command<"set-price">, view: View): PriceProfile | Refusal {
   const { name, from, ...change } = command.profile;
   if (!isName(name)) return badName("price");
@@ -146,7 +152,7 @@ export function setPrice(command: Command<"set-price">, view: View): PriceProfil
   const before = kept && pricesAt(kept, view.at);
   if (isStale(command, before)) return stale(command, "price", name);
   const isLater = typeof from === "number" && from > view.at;
-  /** In force when this begins. */
+  /** Prices in force when this change begins. */
   const basis = kept && pricesAt(kept, isLater ? from : view.at);
   const { mono = basis?.mono, color = basis?.color } = change;
   if (mono === undefined || color === undefined || (isLater && !before))
@@ -192,6 +198,7 @@ function priceProblem({
   return [...Object.values(sizes), duplex].every(isPrice) ? undefined : refuse("bad-input", { field: "size", detail: "times" });
 }
 
+/** Removes a price profile. Refused while a printer of `usedBy` has it. */
 export function removePrice(command: Command<"remove-price">, view: View): PrintingOutcome {
   if (!view.get(keys.price(command.price))) return unknown("price", command.price);
   const using = command.usedBy.filter((name) => view.get(keys.printer(name))?.price === command.price);
@@ -200,6 +207,7 @@ export function removePrice(command: Command<"remove-price">, view: View): Print
   return changed(view, command, "price removed", command.price);
 }
 
+/** Adds a terminal, or changes the printers beside it. */
 export function setTerminal(command: Command<"set-terminal">, view: View): Terminal | Refusal {
   const { name, printers } = command.terminal;
   if (!isName(name)) return badName("terminal");
@@ -213,6 +221,7 @@ export function setTerminal(command: Command<"set-terminal">, view: View): Termi
   return terminal;
 }
 
+/** Sets a reader profile, or removes it where the command has no `form`. */
 export function setReaderProfile(command: Command<"set-reader-profile">, view: View): ReaderProfiles | Refusal {
   const { profile: name, form } = command;
   if (!isName(name)) return badName("profile");

@@ -12,6 +12,7 @@ import { audit } from "./users.ts";
 
 const done = { done: true } as const;
 
+/** Changes for how many days each kind of personal data is kept. */
 export function setRetention(command: Command<"set-retention">, view: View): Retention | Refusal {
   const wrong = retentionKinds.find((kind) => {
     const days = command.retention[kind];

@@ -12,6 +12,7 @@ import { isStale, nextVersion } from "./versions.ts";
 
 const done = { done: true } as const;
 
+/** Adds or changes an identity provider. By default it finds users by their login. */
 export function setProvider(command: Command<"set-provider">, view: View): IdentityProvider | Refusal {
   const { name } = command.provider;
   const before = view.get(keys.provider(name));
@@ -23,6 +24,7 @@ export function setProvider(command: Command<"set-provider">, view: View): Ident
   return provider;
 }
 
+/** Removes an identity provider; an unknown one is no refusal. */
 export function removeProvider(command: Command<"remove-provider">, view: View): { done: true } {
   if (!view.get(keys.provider(command.provider))) return done;
   view.delete(keys.provider(command.provider));
@@ -30,6 +32,7 @@ export function removeProvider(command: Command<"remove-provider">, view: View):
   return done;
 }
 
+/** Records a provider's answer, which counts once, and deletes those of `over` that are old enough. */
 export function recordSignIn({ signIn, over }: Command<"record-sign-in">, view: View, { at }: Stamp): { done: true } | Refusal {
   if (view.get(keys.signIn(signIn.id))) return refuse("sign-in-over");
   for (const id of over) {
@@ -51,11 +54,12 @@ export function useSignIn(
     return refuse("sign-in-over");
   if (!view.get(keys.provider(answer.provider))?.offered) return refuse("provider-off");
   const { provider, ticket, user: _user, ticket: _ticket, ...rest } = answer;
-  // The rest keeps the answer from coming again, and names nobody.
+  // The rest keeps the answer from coming again, and names no user.
   view.put(keys.signIn(id), { ...rest, provider, named: "", used: true });
   return { provider, ...defined({ ticket }) };
 }
 
+/** Sets or replaces a user's second factor, with its recovery codes. */
 export function setSecondFactor(command: Command<"set-second-factor">, view: View, { at }: Stamp): { done: true } | Refusal {
   const user = view.get(keys.user(command.user));
   if (!user || user.closed) return refuse("no-such-thing", { kind: "user", name: command.user });
@@ -66,6 +70,7 @@ export function setSecondFactor(command: Command<"set-second-factor">, view: Vie
   return done;
 }
 
+/** Removes a user's second factor, with its recovery codes. */
 export function removeSecondFactor(command: Command<"remove-second-factor">, view: View): { done: true } {
   if (!view.get(keys.secondFactor(command.user))) return done;
   view.delete(keys.secondFactor(command.user));
@@ -73,6 +78,7 @@ export function removeSecondFactor(command: Command<"remove-second-factor">, vie
   return done;
 }
 
+/** Uses up a recovery code, or the period of an app's code: that period and earlier ones are refused afterwards. */
 export function spendSecondFactor(command: Command<"spend-second-factor">, view: View): { done: true } | Refusal {
   const { user, period, recovery } = command;
   const factor = view.get(keys.secondFactor(user));

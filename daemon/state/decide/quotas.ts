@@ -14,6 +14,7 @@ import type { View } from "../view.ts";
 import { audit } from "./users.ts";
 import { isStale, nextVersion } from "./versions.ts";
 
+/** Sets the quota of an owner; one without limits is removed. */
 export function setQuota(command: Command<"set-quota">, view: View): Quota | Refusal {
   const { owner, limits, ...rest } = command.quota;
   const before = quotaOf(view, owner);

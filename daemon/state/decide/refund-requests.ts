@@ -10,7 +10,7 @@ import { tellSurely } from "./messages.ts";
 import { refund } from "./refund.ts";
 import { type EarlierRows, fingerprintOf } from "./repeat.ts";
 
-/** Asked again, the same wish stands. */
+/** Records a user's request for a refund. A repeated one answers the first, until that is decided. */
 export function requestRefund({ user, request }: Command<"request-refund">, view: View, { at }: Stamp): RefundRequest | Refusal {
   const before = view.get(keys.refundRequest(request.reservation));
   if (before) return before.user === user && !before.decision ? before : refuse("refunded-before");
@@ -19,6 +19,7 @@ export function requestRefund({ user, request }: Command<"request-refund">, view
   return asked;
 }
 
+/** Grants a request for a refund, or refuses it with an amount of 0, and notifies its user. Both need a reason. */
 export function decideRefund(command: Command<"decide-refund">, view: View, stamp: Stamp, past: EarlierRows): RefundRequest | Refusal {
   const { user: id, reservation, amount, pages, reason, title, by } = command;
   const request = view.get(keys.refundRequest(reservation));
@@ -39,7 +40,7 @@ export function decideRefund(command: Command<"decide-refund">, view: View, stam
   return decided;
 }
 
-/** Refunds a charge that was not refunded at the desk meanwhile, and keeps the answer as if it had been asked for by itself. */
+/** Refunds a charge that no operator has refunded since the request, and keeps the answer as if it had been asked for by itself. */
 function refundOnce(command: Command<"refund">, view: View, stamp: Stamp, past: EarlierRows): Refusal | undefined {
   const id = refundOf(command.reservation);
   if (view.get(keys.receipt(id)) || past(id).length > 0) return refuse("refunded-before");

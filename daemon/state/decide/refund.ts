@@ -15,6 +15,7 @@ import { move } from "./movement.ts";
 import type { EarlierRows } from "./repeat.ts";
 import { settlingOf } from "./settle.ts";
 
+/** Refunds a charge once, in whole or in part. A whole refund also gives back what it used of quotas. */
 export function refund(command: Command<"refund">, view: View, stamp: Stamp, past: EarlierRows): { balance: Money } | Refusal {
   const { id, user, reservation, amount } = command;
   const charge = chargeOf(view, reservation, past);
@@ -64,7 +65,7 @@ export function approveCharge(
   return { done: true };
 }
 
-/** In the outbox until it is in the books for ever. */
+/** Finds the charge of a reservation: in the outbox, or in the ledger, which keeps it for ever. */
 function chargeOf(view: View, reservation: ReservationId, past: EarlierRows): MoneyRow | undefined {
   const act = settlingOf(reservation);
   const rows: readonly (Row | undefined)[] = [view.get(keys.row(rowId(act, 0))), ...past(act)];

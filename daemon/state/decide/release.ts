@@ -26,6 +26,7 @@ import type { EarlierRows } from "./repeat.ts";
 /** Limit of attempts: each leaves a key that goes when the job does, in one transaction of 512 at most. Real users need far fewer. */
 const mostAttempts = 200;
 
+/** Prices a release, checks who asks for it, and sets the price aside. Refused if the price is not the one that was shown. */
 export function reserveJob(command: Command<"reserve">, view: View, stamp: Stamp): ReservationAnswer | Refusal {
   const job = view.get(keys.job(command.job));
   if (!job) return refuse("job-not-found");

@@ -6,14 +6,14 @@ import { money } from "../../domain/money.ts";
 import { refuse } from "../../domain/refusal.ts";
 import type { Command, Outcome } from "../commands.ts";
 
-/** The rows that the command of this id left in the books. A receipt is trimmed only once they are there. */
+/** The rows that the command of this id left in the ledger. A receipt is trimmed only once they are there. */
 export type EarlierRows = (id: CommandId) => readonly Row[];
 
 /** Recognises a repeated command among others under the same id, whatever its sender, its attempt, and its box's converters. */
 export const fingerprintOf = (command: Command): string =>
   JSON.stringify({ ...command, by: undefined, attempt: undefined, engines: undefined, after: undefined });
 
-/** undefined: the books know nothing of it, so it is new. Commands that leave no row of their own keep their receipt. */
+/** Answers a command from its rows. undefined: the ledger has none, so it is new. Commands that leave no row keep their receipt. */
 export function answerOfPast(command: Command, rows: readonly Row[]): Outcome | undefined {
   const [row] = rows;
   if (row === undefined) return undefined;

@@ -13,6 +13,7 @@ const all = (view: View): Readonly<Record<string, ReportMail>> => view.get(keys.
 const own = (mails: Readonly<Record<string, ReportMail>>, id: string): ReportMail | undefined =>
   Object.hasOwn(mails, id) ? mails[id] : undefined;
 
+/** Adds or changes a report by mail. A new one, or one with another span, is first sent when the current period ends. */
 export function setReportMail(command: Command<"set-report-mail">, view: View, stamp: Stamp): ReportMail | Refusal {
   const mails = all(view);
   const before = own(mails, command.mail.id);
@@ -26,6 +27,7 @@ export function setReportMail(command: Command<"set-report-mail">, view: View, s
   return mail;
 }
 
+/** Stops mailing a report. */
 export function removeReportMail(command: Command<"remove-report-mail">, view: View): { done: true } | Refusal {
   const { [command.mail]: _gone, ...rest } = all(view);
   const mail = own(all(view), command.mail);

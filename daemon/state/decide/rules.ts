@@ -19,6 +19,7 @@ const mostRules = 200;
 /** Versions of the rules that can be brought back. */
 const versionsKept = 20;
 
+/** Changes the ticks of a group for one printer, a group of printers, or all. `null` takes a tick away. */
 export function setRight({ group, ticks, printer, printerGroup, ...command }: Command<"set-right">, view: View): GroupRights {
   const rights = view.get(keys.rights) ?? {};
   const row: GroupRights = Object.hasOwn(rights, group) ? (rights[group] ?? { all: {} }) : { all: {} };
@@ -44,6 +45,7 @@ export function setRight({ group, ticks, printer, printerGroup, ...command }: Co
   return changed;
 }
 
+/** Replaces all print rules by a new version, and keeps the last versions. */
 export function setRules(command: Command<"set-rules">, view: View, stamp: Stamp): RuleBook | Refusal {
   const before = view.get(keys.rules);
   if (isStale(command, before)) return refuse("changed-meanwhile", { kind: "rule", name: "" });
@@ -111,6 +113,7 @@ interface RuleParts {
   readonly at: RulePrinter;
 }
 
+/** Runs the print rules on a job at a printer, by the local time of their zone. */
 export function applyRules(view: Pick<View, "get" | "at">, { job, facts, user, printer, ticket, at }: RuleParts): RuleOutcome {
   const book = view.get(keys.rules);
   if (!book || book.rules.length === 0) return { ticket, applied: [] };

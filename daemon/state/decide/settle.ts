@@ -1,5 +1,5 @@
-// Ends a release: charges on evidence, or gives everything back when nothing came out. Once, whoever reports it. A job that is held again
-// keeps the resolve keys of its attempts, and takes them along when it ends: its absence then says that no attempt can commit.
+// Ends a release: charges on evidence, or gives everything back when nothing came out. Once, whichever box reports it. A job that is held
+// again keeps the resolve keys of its attempts, and takes them along when it ends: its absence then says that no attempt can commit.
 import { assert } from "../../domain/bug.ts";
 import { type Account, capture, left, owing, post } from "../../domain/account.ts";
 import { takenFromGrants } from "../../domain/grant.ts";
@@ -28,9 +28,10 @@ import { contraLeg, customerLeg, whose } from "./legs.ts";
 import { captureOrder } from "./order-holds.ts";
 import { raiseAlarm } from "./suspense.ts";
 
-/** The act that ends a reservation, by which the books know its charge. */
+/** Id of the act that ends a reservation, by which the ledger knows its charge. */
 export const settlingOf = (reservation: ReservationId): CommandId => `settle.${reservation}` as CommandId;
 
+/** Judges the evidence of a release and books the result. Only its settler may ask, and only once. */
 export function settleReservation(command: Command<"settle">, view: View, stamp: Stamp): SettlementAnswer | Refusal {
   const reservation = view.get(keys.reservation(command.reservation));
   if (!reservation) return refuse("job-not-found");
@@ -39,7 +40,9 @@ export function settleReservation(command: Command<"settle">, view: View, stamp:
   return bookSettlement(command, view, { reservation, settlement });
 }
 
-/** Only its settler knows what came out. And what stands in an allowance is told by that box's journal alone: another would count it twice. */
+/**
+ * Only its settler knows what came out. And what is held in an allowance is told by that box's journal alone: another would count it twice.
+ */
 const isItsBusiness = ({ holds, quotas = [], settler }: Reservation, { journal, box }: Stamp): boolean =>
   settler === box && (journal !== undefined || [...holds, ...quotas].every(({ allowance }) => allowance === undefined));
 
@@ -57,6 +60,7 @@ const jobOf = (view: View, reservation: Reservation): Job | undefined => {
   return job?.reservation === reservation.id ? job : undefined;
 };
 
+/** Charges a settlement, counts it in quotas and deletes the reservation. The job ends, or is held again if nothing came out. */
 export function bookSettlement(command: Command, view: View, { reservation, settlement }: EndedReservation): SettlementAnswer {
   const { evidence, impressions, impressionsColor, sheets, verified, none, stopped, review } = settlement;
   const job = jobOf(view, reservation);
@@ -108,7 +112,7 @@ export function bookSettlement(command: Command, view: View, { reservation, sett
   };
 }
 
-/** Charges the quote of an order that came out whole. Of another, whoever prints the rest says when it is done. */
+/** Charges the quote of an order that came out whole. Of another, the operator who prints the rest says when it is done. */
 function chargeOrder(view: View, id: OrderId, { reservation, settlement }: EndedReservation): Money {
   const order = view.get(keys.order(id));
   if (order?.state !== "accepted" || settlement.impressions < reservation.quote.impressions) return zero;
@@ -116,7 +120,7 @@ function chargeOrder(view: View, id: OrderId, { reservation, settlement }: Ended
   return captureOrder(view, order, { by: reservation.by, reservation: release }).charged;
 }
 
-/** Evidence for the ledger, whose chain covers it for ever: the name of who stopped the job stands beside it, and can be deleted. */
+/** Evidence for the ledger, whose chain covers it for ever: the name of who stopped the job is kept beside it, and can be deleted. */
 function withoutStopper(view: View, evidence: Evidence): Pick<JobRow, "evidence" | "stopper"> {
   const { stoppedBy } = evidence;
   if (!stoppedBy || levelOf(view.get(keys.meta)) < saltedFrom) return { evidence };
@@ -172,7 +176,7 @@ function countInQuotas(view: View, { reservation, settlement }: EndedReservation
     if (hold.allowance !== undefined)
       use(view, { box: reservation.settler, account: hold.account, epoch: hold.allowance, amount: used, as: "spent" });
     const account = view.get(keys.account(hold.account));
-    // All that came out counts, also beyond a limit that was lowered meanwhile.
+    // All that came out counts, also beyond a limit that was lowered since the release.
     if (!account) continue;
     const freed = hold.allowance === undefined ? capture(account, hold.amount, zero) : account;
     view.put(keys.account(account.id), used === 0 ? freed : post(freed, money(-used)));

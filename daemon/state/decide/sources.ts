@@ -22,6 +22,7 @@ const silentMs = 15 * 60_000;
 /** Leavers of these days count together, so that some each hour are noticed like many at once. */
 const leaversMs = 7 * 24 * 60 * 60_000;
 
+/** Adds or changes a directory or a list that people are read from. */
 export function setSource(command: Command<"set-source">, view: View): Source | Refusal {
   const { name } = command.source;
   const before = view.get(keys.source(name));
@@ -33,6 +34,7 @@ export function setSource(command: Command<"set-source">, view: View): Source | 
   return source;
 }
 
+/** Removes a source and its last run. Its people stay. */
 export function removeSource(command: Command<"remove-source">, view: View): { done: true } {
   if (!view.get(keys.source(command.source))) return done;
   view.delete(keys.source(command.source));
@@ -41,6 +43,7 @@ export function removeSource(command: Command<"remove-source">, view: View): { d
   return done;
 }
 
+/** Begins the next run of a source. Refused while another is under way, unless that one began too long ago. */
 export function beginRun(command: Command<"begin-run">, view: View, stamp: Stamp): SourceRun | Refusal {
   const { source, run, box, full } = command;
   if (!view.get(keys.source(source))) return refuse("no-such-thing", { kind: "source", name: source });
@@ -53,6 +56,7 @@ export function beginRun(command: Command<"begin-run">, view: View, stamp: Stamp
   return begun;
 }
 
+/** Ends a run with its counts or its problem, and remembers how many people left lately. */
 export function endRun(command: Command<"end-run">, view: View, stamp: Stamp): SourceRun | Refusal {
   const run = runOf(view, command);
   if ("refused" in run) return run;
@@ -74,6 +78,7 @@ function runOf(view: View, { source, run }: { readonly source: SourceName; reado
   return found?.run === run && found.endedAt === undefined ? found : refuse("run-over", { name: source });
 }
 
+/** Adds or changes a user as a source has them, with their fields, cards and logins. */
 export function syncPerson(command: Command<"sync-person">, view: View, stamp: Stamp, past: EarlierRows): SyncAnswer | Refusal {
   const run = runOf(view, command);
   if ("refused" in run) return run;
@@ -147,13 +152,13 @@ function knownPerson(view: View, { user: id, adopts }: Command<"sync-person">, l
   const holder = view.get(keys.login("local", login));
   const here = holder === undefined ? undefined : view.get(keys.user(holder));
   if (!here || here.login !== login || here.sources?.some(({ name }) => view.get(keys.source(name)))) return undefined;
-  // A directory takes over nobody who has a role.
+  // A directory takes over no user who has a role.
   if ((here.roles?.length ?? 0) > 0) return undefined;
   view.put(keys.linked(id), here.id);
   return here;
 }
 
-/** Opens another account for somebody who was removed: rows of the former one would begin again at 1. */
+/** Opens another account for a user who was removed: rows of the former one would begin again at 1. */
 function newPerson(view: View, { user, returning }: Command<"sync-person">, login: string, past: EarlierRows): User {
   const isBack = wasRemoved(view, user, past);
   if (isBack) view.put(keys.linked(user), returning);
@@ -180,7 +185,7 @@ function givenFields(view: View, { source, fields }: Command<"sync-person">, { s
   return Object.fromEntries(Object.entries(fields).filter(([field]) => !taken.has(field)));
 }
 
-/** Gives the source's cards, and takes back those that it no longer has. A card of somebody else stays with them. */
+/** Gives the source's cards, and takes back those that it no longer has. A card of another user stays with them. */
 function cardsAfter(view: View, { source, cards }: Command<"sync-person">, user: User, { at }: Stamp) {
   if (cards === undefined) return { all: user.cards, given: [], taken: 0 };
   const before = user.sources?.find(({ name }) => name === source)?.cards ?? [];
@@ -202,8 +207,9 @@ function cardsAfter(view: View, { source, cards }: Command<"sync-person">, user:
 }
 
 /**
- * Logins of a person. A directory's login beats a further login of somebody else, and a former one of the person goes on leading to them. Of two
- * people whom their directories both call `amelie`, the second is `amelie@` and the name of the source, and `amelie` alone means neither.
+ * Logins of a person. A directory's login beats a further login of another user, and a former one of the person goes on leading to them. Of
+ * two people whom their directories both call `amelie`, the second is `amelie@` and the name of the source, and `amelie` alone means
+ * neither.
  */
 function loginsAfter(
   view: View,

@@ -20,6 +20,7 @@ export interface SuspendedAct {
   readonly why: string;
 }
 
+/** Appends a row whose amount goes to the account `suspense`, and raises the alarm. */
 export function suspend(command: Command, view: View, { act, amount, against, row, why }: SuspendedAct): void {
   const legs = [contraLeg(suspense, money(-amount)), contraLeg(against, amount)];
   view.append(act, { ...row, legs, suspense: why } as NewRow);
@@ -32,6 +33,7 @@ export interface Alarm {
   readonly whom: string;
 }
 
+/** Adds an amount to the total in suspense, and records the reason in an audit row. */
 export function raiseAlarm(command: Command, view: View, { amount, why, whom }: Alarm): void {
   const before = view.get(keys.suspense) ?? { rows: 0, amount: zero, at: 0 };
   view.put(keys.suspense, { rows: before.rows + 1, amount: money(before.amount + amount), at: view.at });

@@ -44,6 +44,7 @@ import { isStale, nextVersion } from "./versions.ts";
 /** More desks than any school has. */
 const mostTills = 200;
 
+/** Adds or changes a till. An open one moves to another box only if its own was removed; receipts then begin a new series. */
 export function setTill(command: Command<"set-till">, view: View): Till | Refusal {
   const { name, box } = command.till;
   const before = view.get(keys.till(name));
@@ -111,7 +112,7 @@ export function openTillOf(view: View, name: TillName, by: Actor, stamp: Stamp):
   return open.by === by.name || corrects(view, by) ? here : refuse("till-open", { name, by: open.by });
 }
 
-/** Says whether somebody may correct the work of cashiers. */
+/** Says whether an actor may correct the work of cashiers. */
 function corrects(view: View, by: Actor): boolean {
   if (by.kind === "box" || programs.has(by.name)) return true;
   const user = userOf(view, by);
@@ -182,7 +183,7 @@ interface LineRow {
   readonly reason?: string;
 }
 
-/** Row of a line that moves nobody's credit. */
+/** Appends the row of a line that moves no user's credit. */
 function appendLine(view: View, act: string, by: Actor, line: TillLine, { against = accountant, reason }: LineRow = {}): void {
   const moved = sumOf(added(noAmounts, line.forms ?? {}));
   view.append(act, {
@@ -200,6 +201,7 @@ const isAmount = (amount: Money): boolean => amount >= 0;
 const negative = (field: string): Refusal => refuse("bad-input", { field, detail: "too-small", n: 0 });
 const keyNeeded = refuse("bad-input", { field: "id", detail: "key" });
 
+/** Opens a till for a cashier, with the float that they counted. A difference to the cash that it held is booked. */
 export function openTill(command: Command<"open-till">, view: View, stamp: Stamp): TillState | Refusal {
   const { till: name, float, by, id } = command;
   if (id === undefined) return keyNeeded;
@@ -253,7 +255,7 @@ export function closeTill(command: Command<"close-till">, view: View, stamp: Sta
   return stateOf(view, name);
 }
 
-/** Lists money of an automatic till that belongs to nobody known. It is counted when the till is emptied. */
+/** Lists money of an automatic till whose owner is not known. It is counted when the till is emptied. */
 export function reportUnclaimed(command: Command<"report-unclaimed">, view: View, stamp: Stamp): { done: true } | Refusal {
   const { till: name, unclaimed, by, id } = command;
   if (id === undefined) return keyNeeded;
@@ -266,7 +268,7 @@ export function reportUnclaimed(command: Command<"report-unclaimed">, view: View
   return { done: true };
 }
 
-/** Closes what is over where nobody comes for days. */
+/** Closes the periods that are over, for a till that is not used for days. */
 export function closeTillPeriods(command: Command<"close-till-periods">, view: View, stamp: Stamp): { done: true } | Refusal {
   const here = tillHere(view, command.till, stamp);
   if (isRefusal(here)) return here;
@@ -311,7 +313,7 @@ export function takeBack(
   return keepReceipt(view, back, { ...moved, ...names, form: payForms.find((form) => forms[form] !== 0) ?? "cash" });
 }
 
-/** In the outbox until it is in the books for ever. */
+/** Finds the row of a payment: in the outbox, or in the ledger, which keeps it for ever. */
 function paymentOf(view: View, id: RowId, past: EarlierRows): MoneyRow | undefined {
   const rows = [view.get(keys.row(id)), ...past(id.slice(0, id.lastIndexOf("/")) as never)];
   return rows.find((row): row is MoneyRow & { index: number } => row?.id === id && row.kind === "top-up");

@@ -8,6 +8,7 @@ import { audit } from "./users.ts";
 import { isStale, nextVersion } from "./versions.ts";
 import { withoutEmpty } from "./emptied.ts";
 
+/** Adds or changes a site, a group, a department or an activity. Its manager must be a user who is not closed. */
 export function setUnit(command: Command<"set-unit">, view: View): Unit | Refusal {
   const { kind, name } = command.unit;
   const before = view.get(keys.unit(kind, name));
@@ -21,6 +22,7 @@ export function setUnit(command: Command<"set-unit">, view: View): Unit | Refusa
   return unit;
 }
 
+/** Forgets the record of a unit. Users who belong to it are not changed. */
 export function removeUnit({ kind, unit: name, ...command }: Command<"remove-unit">, view: View): { done: true } {
   if (!view.get(keys.unit(kind, name))) return { done: true };
   view.delete(keys.unit(kind, name));

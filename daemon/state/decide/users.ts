@@ -20,6 +20,7 @@ import { withoutEmpty } from "./emptied.ts";
 const done = { done: true } as const;
 const longestName = 200;
 
+/** Makes the first records of a new state, and brings this box's name, its feature level and the currency up to date. */
 export function initBox(command: Command<"init-box">, view: View): { done: true } {
   const meta = view.get(keys.meta);
   if (!meta) {
@@ -52,11 +53,13 @@ export function claimBox(command: Command<"claim-box">, view: View, stamp: Stamp
   return user;
 }
 
+/** Records in an audit row that a backup was restored, and how many rows it lacks. */
 export function recordRestore(command: Command<"record-restore">, view: View): { done: true } {
   audit(view, command, "backup restored", command.made, `rows not in it: ${command.rowsLost}`);
   return { done: true };
 }
 
+/** Adds a user by hand or from a list, with their profile. */
 export function addUser(command: Command<"add-user">, view: View): User | Refusal {
   const { limited, department, groups, email, comment, homeFolder, activities, asksActivity, site, kind, endsAt } = command;
   const later = withoutEmpty<Partial<User>>({ comment, homeFolder, activities, asksActivity, site, kind, endsAt });
@@ -110,6 +113,7 @@ export const alwaysThere = ["limited", "closed", "cards", "name", "release", "ro
 /** Further logins of one person. */
 export const mostLogins = 10;
 
+/** Changes fields of a user. The first one who becomes an administrator claims the box. */
 export function changeUser(command: Command<"change-user">, view: View, stamp: Stamp): User | Refusal {
   const before = view.get(keys.user(command.user));
   if (!before) return refuse("no-such-thing", { kind: "user", name: command.user });
@@ -211,7 +215,7 @@ export function closeUser(command: Command<"close-user">, view: View, { at }: St
   return user;
 }
 
-/** Forgets one of several people with the same login. Whoever is left alone with it has it to themselves again. */
+/** Forgets one of several people with the same login. A user who is left alone with it has it to themselves again. */
 function forgetNamesake(view: View, { id, login }: User): void {
   const bare = login.replace(/@[^@]*$/, "");
   for (const shared of new Set([login, bare])) {
@@ -226,6 +230,7 @@ function forgetNamesake(view: View, { id, login }: User): void {
   }
 }
 
+/** Counts a wrong try in the lock of each subject. */
 export function countWrongTry(command: Command<"count-wrong-try">, view: View, stamp: Stamp): { done: true } {
   for (const { subject, limit } of command.subjects) {
     view.put(keys.lock(subject), afterWrongTry(view.get(keys.lock(subject)), limit, stamp.at));
@@ -233,6 +238,7 @@ export function countWrongTry(command: Command<"count-wrong-try">, view: View, s
   return done;
 }
 
+/** Forgets the wrong tries of a subject, which unlocks it. */
 export function forgiveTries(command: Command<"forgive-tries">, view: View): { done: true } {
   if (view.get(keys.lock(command.subject))) view.delete(keys.lock(command.subject));
   return done;

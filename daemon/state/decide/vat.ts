@@ -10,6 +10,7 @@ import type { View } from "../view.ts";
 import { audit } from "./users.ts";
 import { isStale, nextVersion } from "./versions.ts";
 
+/** Sets the rate of VAT, and whether it is due with prints or with payments. */
 export function setVat(command: Command<"set-vat">, view: View): VatRule | Refusal {
   const before = view.get(keys.vat);
   if (isStale(command, before)) return refuse("changed-meanwhile");

@@ -7,6 +7,7 @@ interface VersionedRecord {
 
 const versionOf = (record: VersionedRecord | undefined): number => (record === undefined ? 0 : (record.version ?? 1));
 
+/** Version that a record has after this change. */
 export const nextVersion = (before: VersionedRecord | undefined): number => versionOf(before) + 1;
 
 /** Says whether the author of a command saw another version than the current one. */

@@ -12,6 +12,7 @@ import type { Stamp, View } from "../view.ts";
 import { addCard } from "./credentials.ts";
 import { audit } from "./users.ts";
 
+/** Makes a visitor's user, account, code and browser session. Refused when there are too many visits. */
 export function beginVisit(command: Command<"begin-visit">, view: View, { at }: Stamp): User | Refusal {
   const { user: id, login, displayName: name, language, group, index, digits, session } = command;
   const visits = view.get(keys.visitCount) ?? 0;
@@ -41,6 +42,7 @@ export function beginVisit(command: Command<"begin-visit">, view: View, { at }: 
   return user;
 }
 
+/** Turns a visit into a lasting user with the card that was bought: its money stays, its code and session end. */
 export function sellCard(command: Command<"sell-card">, view: View, stamp: Stamp): User | Refusal {
   const { user: id, displayName: name, index } = command;
   const login = loginOf(command.login);

@@ -27,6 +27,7 @@ export function addVouchers(command: Command<"add-vouchers">, view: View, stamp:
   return after;
 }
 
+/** Ends a batch: its vouchers can no longer be redeemed. */
 export function endVouchers(command: Command<"end-vouchers">, view: View): VoucherBatch | Refusal {
   const batch = view.get(keys.voucherBatch(command.batch));
   if (!batch) return refuse("no-such-thing", { kind: "vouchers", name: command.batch });
@@ -37,6 +38,7 @@ export function endVouchers(command: Command<"end-vouchers">, view: View): Vouch
   return ended;
 }
 
+/** Credits a voucher to a user, once. Refuses one that is unknown, used, or of a batch that has ended. */
 export function redeemVoucher(command: Command<"redeem-voucher">, view: View, stamp: Stamp): { balance: Money; amount: Money } | Refusal {
   const voucher = view.get(keys.voucher(command.voucher));
   const batch = voucher && view.get(keys.voucherBatch(voucher.batch));
@@ -51,6 +53,7 @@ export function redeemVoucher(command: Command<"redeem-voucher">, view: View, st
   return { ...moved, amount };
 }
 
+/** Turns all that a visitor may still spend into a new voucher. */
 export function giveVoucher(command: Command<"give-voucher">, view: View, stamp: Stamp): { amount: Money } | Refusal {
   const { user: id, batch, voucher, by } = command;
   const account = view.get(keys.user(id))?.visit === undefined ? undefined : view.get(keys.account(userAccount(id)));

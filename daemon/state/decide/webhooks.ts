@@ -10,6 +10,7 @@ import { audit } from "./users.ts";
 const all = (view: View): Readonly<Record<string, Webhook>> => view.get(keys.webhooks) ?? {};
 const own = (view: View, id: string): Webhook | undefined => (Object.hasOwn(all(view), id) ? all(view)[id] : undefined);
 
+/** Adds or changes a webhook. A changed one keeps its place in the ledger, and forgets its last failure. */
 export function setWebhook(command: Command<"set-webhook">, view: View, { at }: Stamp): Webhook | Refusal {
   const { id, upTo, ...rest } = command.hook;
   const before = own(view, id);
@@ -22,6 +23,7 @@ export function setWebhook(command: Command<"set-webhook">, view: View, { at }: 
   return hook;
 }
 
+/** Removes a webhook, with the list of its last deliveries. */
 export function removeWebhook(command: Command<"remove-webhook">, view: View): { done: true } | Refusal {
   const hook = own(view, command.hook);
   if (!hook) return refuse("no-such-thing", { kind: "webhook", name: command.hook });
@@ -31,6 +33,7 @@ export function removeWebhook(command: Command<"remove-webhook">, view: View): {
   return { done: true };
 }
 
+/** Claims a webhook for a box, and records its deliveries. `mine` is false while another box delivers. */
 export function reportWebhook(command: Command<"report-webhook">, view: View, { at }: Stamp): { mine: boolean } {
   const { hook: id, box, upTo, delivered = [], failure } = command;
   const hook = own(view, id);
