@@ -24,6 +24,7 @@ export interface Account extends GrantedMoney {
   readonly lent?: true;
 }
 
+/** Makes an empty account, without an overdraft. */
 export const openAccount = (id: AccountId, limited: boolean): Account => ({
   id,
   limited,

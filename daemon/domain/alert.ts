@@ -1,4 +1,4 @@
-// Alerts: a printer that stands still, a supply that is low, a printer or a box that does not answer. The ledger has a row for the beginning
+// Alerts: a printer that has stopped, a supply that is low, a printer or a box that does not answer. The ledger has a row for the beginning
 // of each, and one for its end.
 import type { BoxId } from "./ids.ts";
 import type { Supply } from "./printing.ts";

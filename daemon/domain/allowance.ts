@@ -27,6 +27,7 @@ export interface Allowance extends AllowanceUse {
   readonly at: number;
 }
 
+/** Makes an allowance of which nothing is granted or spent yet. */
 export const openAllowance = (box: BoxId, account: AccountId, epoch: number, at: number): Allowance => ({
   box,
   account,

@@ -27,8 +27,11 @@ export const keyPrefix = "quoin_";
 
 /** Author of what a key's holder does. No login has a colon. */
 const actorPrefix = "key:";
+/** Name under which the acts of an API key are recorded. */
 export const actorOfKey = (name: string): string => `${actorPrefix}${name}`;
+/** Name of the API key behind an actor's name. undefined: the actor is no key. */
 export const keyOfActor = (actor: string): string | undefined =>
   actor.startsWith(actorPrefix) ? actor.slice(actorPrefix.length) : undefined;
 
+/** Says whether a key has expired at this time; one without an end never does. */
 export const isKeyOver = ({ endsAt }: Pick<ApiKey, "endsAt">, at: number): boolean => endsAt !== undefined && at >= endsAt;

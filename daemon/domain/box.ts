@@ -42,7 +42,7 @@ export interface BoxRecord {
   readonly joinedAt?: number;
   /** Known from before a restore, and not back yet: a token lets it in under its old identity, with the journal it kept. */
   readonly awaited?: true;
-  /** Removed for ever: it may do nothing any more, whoever has its data. */
+  /** Removed for ever: it may do nothing any more, even with all of its data. */
   readonly removed?: { readonly at: number; readonly reason: string };
 }
 
@@ -76,7 +76,7 @@ export const inDrawerMs = 30 * 24 * 60 * 60_000;
 /** A token admits one box, once, for so long. */
 export const joinTokenMs = 15 * 60_000;
 
-/** A box that is expected from a list is let in for so long: it is sent by post, and plugged in by somebody there. */
+/** Time for which a box from a list is let in: it is sent by post, and plugged in by the staff there. */
 export const invitationMs = 30 * 24 * 60 * 60_000;
 
 /** Name and place that a box from a list has from its first day on. */
@@ -96,6 +96,7 @@ export interface JoinToken {
   readonly invited?: InvitedBox;
 }
 
+/** Time at which a join token expires, ms since 1970: an invitation from a list lasts longer. */
 export const endOfToken = ({ madeAt, invited }: JoinToken): number => madeAt + (invited ? invitationMs : joinTokenMs);
 
 /** Rejects tokens from the future, too: the clock of their maker was set. */

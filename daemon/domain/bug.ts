@@ -6,6 +6,7 @@ export class Bug extends Error {
   override readonly name = "Bug";
 }
 
+/** Throws a Bug with this message unless the condition holds. */
 export function assert(condition: unknown, message: string): asserts condition {
   if (!condition) throw new Bug(message);
 }

@@ -59,6 +59,7 @@ export const firstBefore = (span: Span, first: string): string => firstDay(span,
 /** First day after the span that begins on this day. So many days later the next span has begun, and none is so short that it is over. */
 export const dayAfter = (span: Span, first: string): string => firstDay(span, addDays(first, longest[span]));
 
+/** Date so many days after another one; before it for a negative number. */
 export const addDays = (date: string, days: number): string => dateOf(dayOf(date) + days);
 
 /** The same day some months before; the last of that month where it has no such day. */

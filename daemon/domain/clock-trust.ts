@@ -39,6 +39,7 @@ export const clockToleranceMs = 5 * 60_000;
 /** A battery lasts for years, but a clock that says a year has passed has more likely lost its mind. */
 const longestDarkMs = 400 * 24 * 60 * 60_000;
 
+/** Judges the clock: trusted by the network, an earlier anchor or the battery clock; otherwise stepped, set back or unset. */
 export function judgeClock({ reading, synchronised, chip, anchor, last }: ClockFacts): ClockTrust {
   const vouched = (by: Voucher): ClockTrust => ({ trusted: true, by, anchor: { ...reading, by } });
   if (synchronised) return vouched("network");

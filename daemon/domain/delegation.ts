@@ -1,4 +1,4 @@
-// Delegations: somebody lets another person release their waiting documents until a date.
+// Delegations: a user lets another user release their waiting documents until a date.
 import type { UserId } from "./ids.ts";
 import type { Job } from "./job.ts";
 
@@ -12,9 +12,10 @@ export interface Delegation {
 }
 
 const dayMs = 24 * 60 * 60_000;
-/** A year with its holidays; whoever needs longer renews it. */
+/** Longest delegation: a year with its holidays. A user who needs longer renews it. */
 export const longestDelegationMs = 400 * dayMs;
 
+/** Says whether a delegation exists and has not ended. */
 export const isInForce = (delegation: Delegation | undefined, now: number): delegation is Delegation =>
   delegation !== undefined && now < delegation.endsAt;
 

@@ -97,6 +97,7 @@ const letterOf: Readonly<Record<SizeClass, string>> = {
   ...{ a2: "d", a1: "e", a0: "f", legal: "g", ledger: "t", large: "x" },
 };
 
+/** Packs the pages of a document into one letter each: the letter names the size, a capital means colour. */
 export const pack = (facts: DocumentFacts): PackedFacts => ({
   ...facts,
   pages: facts.pages.map(({ color, size }) => (color ? letterOf[size].toUpperCase() : letterOf[size])).join(""),
@@ -158,6 +159,7 @@ export type Impression = Page;
 
 const folded = { numberUp: 2, sides: "two-sided-short-edge", booklet: true } as const satisfies Partial<Ticket>;
 
+/** The same ticket with the settings of a folded booklet. */
 export const asBooklet = (ticket: Ticket): Ticket => ({ ...ticket, ...folded });
 
 /** Says whether the ticket still makes a booklet: other sides, or more pages on one, end it. */
@@ -174,8 +176,10 @@ export function withPagesOnSide(ticket: Ticket, numberUp: number): Ticket {
 export const layouts = ["1", "2", "4", "6", "9", "16", "booklet"] as const;
 export type PageLayout = (typeof layouts)[number];
 
+/** Layout of a ticket as users choose it: a booklet, or the number of pages on a side. */
 export const layoutOf = (ticket: Ticket): PageLayout => (isBooklet(ticket) ? "booklet" : (`${ticket.numberUp}` as PageLayout));
 
+/** The same ticket with another layout. */
 export const laidOut = (ticket: Ticket, layout: PageLayout): Ticket =>
   layout === "booklet" ? asBooklet(ticket) : withPagesOnSide(ticket, Number(layout));
 
@@ -219,6 +223,7 @@ export function asAsked(ticket: Ticket, format: DocumentFormat, facts: PackedFac
   };
 }
 
+/** Number of copies that come out: those that the document itself asks for, times those of the ticket. */
 export const copiesOf = (facts: PackedFacts, ticket: Ticket): number => facts.copiesInside * ticket.copies;
 
 /** The impressions of one copy, in output order. */

@@ -5,7 +5,7 @@ import type { UserId } from "./ids.ts";
 export interface WordMarks {
   readonly salt: string;
   readonly hashes: readonly string[];
-  /** The person was not here before, ms since 1970: what names somebody earlier means another one. */
+  /** The person was not here before, ms since 1970: an earlier use of their name means another person. */
   readonly since?: number;
 }
 

@@ -17,7 +17,7 @@ export interface Evidence {
   readonly reasons?: readonly string[];
   /** A byte left for the printer. Nothing sent is nothing printed. */
   readonly sent: boolean;
-  /** Given up, but the printer still stands with it and was not heard to drop it: once it is put right, the rest may come out. */
+  /** Given up, but the printer is still stopped on it and was not heard to drop it: once it is put right, the rest may come out. */
   readonly keeps?: true;
   /** Actor who stopped it. */
   readonly stoppedBy?: Actor;
@@ -116,7 +116,7 @@ interface CountEvidence {
 
 /**
  * Number of sides that a count proves, or undefined if it proves nothing: absent, negative, or 0 from a printer that completed the job or
- * was never seen to count. Otherwise a printer whose counter stands still would print for nothing when a job is canceled at its panel.
+ * was never seen to count. Otherwise a printer whose counter never moves would print for nothing when a job is canceled at its panel.
  */
 function countedImpressions(
   evidence: Evidence,
@@ -154,7 +154,7 @@ function provenBy(
   const whole = completed && ([1, 2] as const).some((each) => all >= wholeAs(each) && all <= wholeAs(each) + backs);
   if (whole) return { shown, sides: expected.impressions, exact: true };
   if (large === 0) return { shown, sides: withoutBlanks(all, expected, blanks), exact: whichCopy };
-  // Each A3 side of a partial job may stand for two in the count.
+  // Each A3 side of a partial job may be two in the count.
   const least = completed ? all : undoubled(all, large + backs);
   return { shown, sides: withoutBlanks(least, expected, blanks), exact: false };
 }

@@ -77,4 +77,5 @@ export function givenBackToGrants(taken: readonly Grant[], paid: Money, amount: 
   });
 }
 
+/** Says whether a grant can no longer be spent, by the date in its own time zone. */
 export const hasEnded = ({ next, zone }: Pick<Grant, "next" | "zone">, today: number): boolean => dateAt(today, zone) >= next;

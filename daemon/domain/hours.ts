@@ -18,6 +18,7 @@ export interface LocalTime {
 const weekdays = ["Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"];
 const formats = new Map<string, Intl.DateTimeFormat>();
 
+/** Weekday (1 is Monday) and time of day, as HH:MM, of a moment in a time zone. */
 export function localTime(at: number, zone: string): LocalTime {
   const options = { timeZone: zone, weekday: "short", hour: "2-digit", minute: "2-digit", hourCycle: "h23" } as const;
   const format = formats.get(zone) ?? new Intl.DateTimeFormat("en-GB", options);
@@ -28,6 +29,7 @@ export function localTime(at: number, zone: string): LocalTime {
 
 export const timePattern = /^([01]\d|2[0-4]):[0-5]\d$/;
 
+/** Says whether a local time is within these hours. Hours that pass midnight belong to the day on which they begin. */
 export function isWithin({ from, to, days }: Hours, { day, time }: LocalTime): boolean {
   const isOn = (each: number): boolean => days === undefined || days.includes(each);
   if (from < to) return isOn(day) && time >= from && time < to;

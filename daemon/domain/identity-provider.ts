@@ -1,4 +1,4 @@
-// Identity providers: services outside the box where people sign in, and what they answered about somebody.
+// Identity providers: services outside the box where people sign in, and what they answered about a person.
 import type { ProviderName, UserId } from "./ids.ts";
 
 export const providerKinds = ["cas", "oidc", "saml"] as const;
@@ -29,7 +29,7 @@ export interface IdentityProvider {
   readonly finds: (typeof matchedFields)[number];
   /** Domain that is cut from a login: `amelie@school.example` is amelie. */
   readonly domain?: string;
-  /** Makes an account for somebody who has none. */
+  /** Makes an account for a person who has none. */
   readonly addsPeople?: true;
   /** Sign-in pages have its button. */
   readonly offered?: true;
@@ -42,8 +42,8 @@ export const signInMs = 15 * 60_000;
 export const rememberedMs = 2 * signInMs;
 
 /**
- * A provider's answer about somebody, checked by a voter. Its record is what makes the answer count once, and it waits here for the browser that
- * had asked.
+ * A provider's answer about a person, checked by a voter. Its record is what makes the answer count once, and it waits here for the browser
+ * that had asked.
  */
 export interface ProvenSignIn {
   /** Hash of the token that the browser keeps. */
@@ -54,11 +54,11 @@ export interface ProvenSignIn {
   readonly at: number;
   /** Name that the provider gave the person. */
   readonly named: string;
-  /** Absent: nobody here has that name. */
+  /** Absent: no user here has that name. */
   readonly user?: UserId;
   /** Hash of the session's name there, by which the provider ends it. */
   readonly ticket?: string;
-  /** Attributes that came back, sealed: of a trial only, which signs nobody in. */
+  /** Attributes that came back, sealed: of a trial only, which signs no user in. */
   readonly trial?: string;
   readonly used?: true;
 }

@@ -44,10 +44,15 @@ export type RowId = Id<"row">;
 export const madeAt = (id: string): number =>
   /^[0-9a-f]{8}-[0-9a-f]{4}-7/.test(id) ? Number.parseInt(id.slice(0, 8) + id.slice(9, 13), 16) : 0;
 
-/** Names of queues, printers, terminals and price profiles: they stand in URIs, files and commands, so letters, digits, dot, dash, underscore. */
+/**
+ * Names of queues, printers, terminals and price profiles: they appear in URIs, files and commands, so letters, digits, dot, dash,
+ * underscore.
+ */
 export const namePattern = /^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$/;
+/** Says whether a text may be the name of a queue, a printer, a terminal or a price profile. */
 export const isName = (text: string): boolean => namePattern.test(text);
 
+/** Id of the account that holds a user's credit. */
 export const userAccount = (user: UserId): AccountId => `user.${user}` as AccountId;
 
 /** Owner of a user's account. Meaningless for a contra account. */
@@ -79,7 +84,7 @@ export const suspense = "suspense" as AccountId;
 export const reservationId = (job: JobId, box: BoxId, epoch: number, attempt: number): ReservationId =>
   `${job}.${box}.${epoch}.${attempt}` as ReservationId;
 
-/** Reservation that stands for pages of a copier, by which their charge is found and refunded. */
+/** Id of the reservation for pages of a copier, by which their charge is found and refunded. */
 export const copyingOf = (job: JobId): ReservationId => `copy.${job}` as ReservationId;
 
 /** Reservation made while cut off: the number of its journal entry tells it from one that was requested and never answered. */

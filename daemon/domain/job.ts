@@ -13,6 +13,7 @@ export type JobState = "pending" | "pending-held" | "processing" | "processing-s
 export type IdentityStrength = "none" | "named" | "bound" | "proven";
 
 const strengths: readonly IdentityStrength[] = ["none", "named", "bound", "proven"];
+/** Says whether the sender of a job is known at least as surely as `least` asks. */
 export const atLeast = (strength: IdentityStrength, least: IdentityStrength): boolean =>
   strengths.indexOf(strength) >= strengths.indexOf(least);
 
@@ -89,7 +90,7 @@ export interface Job {
   readonly fields?: JobFieldValues;
   /** Hash of the `job-password` it was sent with: it is printed only where that is typed. */
   readonly pin?: string;
-  /** Released by its owner alone, whoever may release their other documents. */
+  /** Released by its owner alone, even where delegates may release their other documents. */
   readonly confidential?: true;
   /** A sheet with its owner's name is to come before it. */
   readonly coverSheet?: true;
@@ -97,7 +98,7 @@ export interface Job {
   readonly source?: JobSource;
   /** Period in which the job prints by itself, on queues that need no card; a card prints it at any time. */
   readonly holdUntil?: HoldPeriod;
-  /** Order of the print room that it is printed for: nobody else releases it, and the order pays. */
+  /** Order of the print room that it is printed for: only the print room releases it, and the order pays. */
   readonly order?: OrderId;
   /** Its owner was told that it will soon be deleted. */
   readonly warned?: true;
@@ -105,11 +106,13 @@ export interface Job {
   readonly leaving?: { readonly by: Actor; readonly until: number };
 }
 
+/** Says whether a job is being deleted, and that can still be undone. */
 export const isLeaving = ({ leaving }: Job, now: number): boolean => leaving !== undefined && now < leaving.until;
 
 /** Secret that is needed before a job can be printed, besides being its owner. */
 export type Lock = "document" | "pin";
 
+/** Secret that a job needs: the document's password comes before a PIN. undefined: none. */
 export const lockOf = ({ document, pin }: Pick<Job, "document" | "pin">): Lock | undefined =>
   document?.problem === "document-password-error" ? "document" : pin === undefined ? undefined : "pin";
 
@@ -135,6 +138,7 @@ export const waitingReasons = (job: Pick<Job, "sender" | "heldByClient" | "docum
 /** Reason of a deletion for which none was given. */
 export const unexplained = "deleted by an operator";
 
+/** Says whether a state is final: canceled, aborted or completed. */
 export const isEnded = (state: JobState): boolean => state === "canceled" || state === "aborted" || state === "completed";
 
 /** Says whether a job has no known owner: its title is hidden, and only its sender or an administrator can claim it. */

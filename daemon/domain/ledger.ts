@@ -57,7 +57,7 @@ export interface MoneyRow extends RowBase {
   readonly grants?: readonly Grant[];
   /** Quotas that the print counted in, with their part: a refund of everything gives it back. */
   readonly quotas?: readonly { readonly account: AccountId; readonly amount: number }[];
-  /** In what was charged to the person. */
+  /** VAT contained in what was charged to the user. */
   readonly vat?: Vat;
   /** Way of the money, where it is not the kind's usual one. */
   readonly means?: PaymentMeans;
@@ -70,7 +70,7 @@ export interface MoneyRow extends RowBase {
   readonly voucher?: string;
 }
 
-/** A till was opened, emptied, counted or closed: nobody's credit moved. */
+/** Row of a till that was opened, emptied, counted or closed: no user's credit moved. */
 export interface TillRow extends RowBase {
   readonly kind: "till";
   readonly legs: readonly Leg[];
@@ -142,7 +142,7 @@ export interface JobReport {
   readonly sides: Readonly<Partial<Record<SizeClass, readonly [mono: number, color: number]>>>;
   /** Sheets with both sides printed. */
   readonly twoSided: number;
-  /** Printed without an account: such jobs are nobody's in lists of people. */
+  /** Printed without an account: such jobs belong to no user in lists of people. */
   readonly visit?: true;
   /** Absent: nothing was saved. */
   readonly saved?: Savings;
@@ -152,6 +152,7 @@ export interface JobReport {
 export const jobEnds = ["printed", "partly-printed", "not-printed", "deleted", "expired"] as const;
 export type JobEnd = (typeof jobEnds)[number];
 
+/** End of a job as people read it: printed, partly printed, not printed, expired or deleted. */
 export function endOfJob({ ended, impressions, reason }: Pick<JobRow, "ended" | "impressions" | "reason">): JobEnd {
   if (ended === "completed") return "printed";
   if (impressions > 0) return "partly-printed";
@@ -197,6 +198,7 @@ export interface AlertRow extends RowBase, Alert {
 export type Row = MoneyRow | TillRow | JobRow | AuditRow | AttemptRow | AlertRow;
 
 const moneyKinds: ReadonlySet<Row["kind"]> = new Set<MoneyRow["kind"]>(["charge", "refund", "top-up", "adjustment"]);
+/** Says whether a row is of a kind that moves credit. */
 export const isMoneyRow = (row: Row): row is MoneyRow => moneyKinds.has(row.kind);
 
 /** Says whether a row moves money between accounts: its legs sum to zero. */

@@ -11,6 +11,7 @@ export const longestName = longestLogin + 1 + 253;
  */
 const login = /^[\p{L}\p{N}][\p{L}\p{M}\p{N}._+@'&-]{0,63}$/u;
 
+/** Says whether a text has an accepted form of a login. */
 export const isLogin = (text: string): boolean => login.test(text);
 
 /** One spelling for what looks the same: accents composed (macOS sends them apart), and the apostrophe that phones type instead of the plain one. */

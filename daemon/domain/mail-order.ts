@@ -1,4 +1,4 @@
-// Mails and push messages that one box of all sends: messages to people who chose that, and incidents that somebody has to look at.
+// Mails and push messages that one box of all sends: messages to people who chose that, and incidents that need attention.
 import type { BoxId, UserId } from "./ids.ts";
 import type { Message } from "./message.ts";
 
@@ -15,9 +15,10 @@ export type MailOrder = {
   | { readonly kind: "incident"; readonly texts: IncidentTexts; readonly since: number; readonly isOver: boolean }
 );
 
-/** Time after which another box writes the mails of a box that was lost meanwhile. */
+/** Time after which another box writes the mails of a box that was lost while it wrote them. */
 const writingMs = 60_000;
 
+/** Says whether a box may take an order: none has, or the one that did has not finished in time. */
 export const isWaiting = ({ takenAt }: Pick<MailOrder, "takenAt">, now: number): boolean =>
   takenAt === undefined || now - takenAt >= writingMs;
 
@@ -37,5 +38,6 @@ export interface Incident {
 /** One that comes and goes is mailed once in this time. */
 export const mailPauseMs = 60 * 60_000;
 
+/** Says whether an incident is to be mailed now: this occurrence was not, and the pause after the last mail is over. */
 export const isDue = ({ isMailed, mailedAt }: Pick<Incident, "isMailed" | "mailedAt">, now: number): boolean =>
   !isMailed && (mailedAt === undefined || now - mailedAt >= mailPauseMs);

@@ -51,7 +51,7 @@ const longestTitle = 80;
 export const isFresh = ({ notice, at, event, job }: Message, now: number): boolean =>
   notice === "confirm" || (event === "expired" && job !== undefined) || Math.abs(now - at) < infoMs;
 
-/** With one more; the oldest make room. */
+/** Adds a message to a user's list; the oldest make room. */
 export function withMessage(before: readonly Message[], message: Message, now: number): readonly Message[] {
   const title = message.title === undefined ? {} : { title: message.title.slice(0, longestTitle) };
   const all = [...before.filter((one) => one.id !== message.id && isFresh(one, now)), { ...message, ...title }];

@@ -85,6 +85,7 @@ const longestMs = 3 * hourMs;
 /** Two nights, and the hour in which the second one is made. */
 const overdueMs = 49 * hourMs;
 
+/** Says whether a box is making the backup. One that began more than three hours ago no longer counts. */
 export const isRunning = ({ running }: Pick<NightlyBackup, "running">, now: number): boolean =>
   running !== undefined && Math.abs(now - running.at) < longestMs;
 
@@ -104,6 +105,7 @@ export function dueSince(plan: NightlyBackup, box: BoxId, now: number): number |
   return failure.at + againMs <= now ? failure.at + againMs : undefined;
 }
 
+/** Says whether two nights have passed without a backup, while backups are not paused. */
 export const isOverdue = ({ files, since, paused }: NightlyBackup, now: number): boolean =>
   !paused && now - Math.max(since, files[0]?.at ?? 0) > overdueMs;
 

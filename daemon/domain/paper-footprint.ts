@@ -1,4 +1,4 @@
-// Energy and CO2 of making a sheet of A4, with the sources of the figures. They stand beside each figure that is made of them.
+// Energy and CO2 of making a sheet of A4, with the sources of the figures. They are shown beside each figure that is made of them.
 
 export interface PaperFactors {
   /** Sheets that a tree is taken for. */

@@ -3,9 +3,10 @@
 /** Sizes that change a price, or are told by their name. `large`: another that is larger than Legal. `other`: anything else, priced as A4. */
 export type SizeClass = "a5" | "letter" | "a4" | "legal" | "ledger" | "a3" | "a2" | "a1" | "a0" | "large" | "other";
 
-/** From the smallest on: paper for plans and posters, which never costs less than the one before. */
+/** Paper for plans and posters, smallest first: none costs less than the one before. */
 export const largeSizes = ["ledger", "a3", "large", "a2", "a1", "a0"] as const satisfies readonly SizeClass[];
 
+/** Says whether a size class is Ledger, A3 or larger. */
 export const isLarge = (size: SizeClass): boolean => largeSizes.some((each) => each === size);
 
 /** Width and height in points of 1/72 inch, upright. */
@@ -52,6 +53,7 @@ const largeSheets: readonly PaperSize[] = [
 /** Tolerance for rounding and cutting: no two sizes on sale are closer. */
 const tolerance = 0.03;
 
+/** Says whether two sizes are the same paper within the tolerance, in either orientation. */
 export function isSameSize([a, b]: PaperSize, [c, d]: PaperSize): boolean {
   const near = (one: number, other: number): boolean => Math.abs(one - other) <= other * tolerance;
   return near(Math.min(a, b), Math.min(c, d)) && near(Math.max(a, b), Math.max(c, d));
@@ -68,7 +70,10 @@ export function sizeClass(width: number, height: number): SizeClass {
 /** Margin on which no printer draws, at each edge, in points. */
 const unprintable = 18;
 
-/** Says whether a page comes out whole on `sheet` without being made smaller. A4 and Letter stand in for each other. `odd`: what size `other` and `large` are. */
+/**
+ * Says whether a page comes out whole on `sheet` without being made smaller. A4 and Letter replace each other. `odd`: what size `other` and
+ * `large` are.
+ */
 export function fitsOn(size: SizeClass, odd: PaperSize | undefined, sheet: PaperSize): boolean {
   const page = sheets[size] ?? odd;
   if (page === undefined) return !isLarge(size);
@@ -138,7 +143,7 @@ interface PagesOfSize {
   readonly count: number;
 }
 
-/** In their order: paper that every printer has one of. */
+/** Papers of which every printer has one, in their order. */
 export const usualPapers: readonly string[] = ["iso_a4_210x297mm", "na_letter_8.5x11in"];
 const largePapers: readonly string[] = [
   ...["na_ledger_11x17in", "iso_a3_297x420mm", "iso_a2_420x594mm", "iso_a1_594x841mm", "iso_a0_841x1189mm"],

@@ -86,7 +86,7 @@ const debitMs = 14 * 24 * hourMs;
 /** A result may come a moment after the page's end. */
 const lateMs = 10 * minuteMs;
 
-/** Says whether nobody can pay any more, though the provider has not said so. */
+/** Says whether a payment can no longer be made, though the provider has not said so. */
 export const isPaymentOver = ({ state, until }: Pick<Payment, "state" | "until">, now: number): boolean =>
   (state === "open" && now >= until + lateMs) || (state === "pending" && now >= until + debitMs);
 
@@ -103,7 +103,7 @@ export function paymentPauseMs(
   return (state === "pending" ? hourMs : 30 * secondMs) * (elsewhere ? 4 : 1);
 }
 
-/** Wish of somebody to get money back for a print. One for each charge, as a charge is refunded once. */
+/** A user's request to get money back for a print. One for each charge, as a charge is refunded once. */
 export interface RefundRequest {
   readonly reservation: string;
   readonly job: string;

@@ -1,6 +1,6 @@
 // Periods of `job-hold-until` (RFC 8011 §5.2.2): when a job that was sent for later prints by itself.
 
-/** From one full hour, before another; 0 is midnight. RFC 8011 leaves them to the site: shifts are CUPS's. */
+/** Hours of each period: from one full hour, before another; 0 is midnight. RFC 8011 leaves them to the site: shifts are CUPS's. */
 const hours = {
   "day-time": [6, 18],
   evening: [18, 24],

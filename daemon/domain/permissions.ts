@@ -90,9 +90,11 @@ function rolesWith(user: User, permission: Permission): readonly Role[] {
 /** A department's head answers for the departments that name them. */
 const isLimited = ({ scope }: User, role: Role): boolean => scope !== undefined || role === "department-head";
 
+/** Says whether a role of the user gives this permission. A role with a scope gives only those that hold within one. */
 export const hasPermission = (user: User, permission: Permission): boolean =>
   rolesWith(user, permission).some((role) => !isLimited(user, role) || withinScope.has(permission));
 
+/** Lists all permissions that a user's roles give. */
 export const permissionsOf = (user: User): Permission[] => permissions.filter((permission) => hasPermission(user, permission));
 
 /** `headed`: departments that name this user as their manager. */
@@ -104,12 +106,13 @@ export function reachOf(user: User, permission: Permission, headed: readonly str
   return { sites, departments: [...departments, ...(roles.includes("department-head") ? headed : [])] };
 }
 
+/** Says whether a member is within a reach, by site or by department. */
 export const isWithin = (reach: Reach, { site, department }: Member): boolean =>
   reach === "everywhere" ||
   (site !== undefined && reach.sites.includes(site)) ||
   (department !== undefined && reach.departments.includes(department));
 
-/** Says whether a printer is one of those that somebody with this reach sees: of their sites, or of none. */
+/** Says whether an operator with this reach sees a printer: one of their sites, or of none. */
 export const isPrinterSeen = (reach: Reach, { site }: { readonly site?: string }): boolean =>
   reach === "everywhere" || reach.sites.length === 0 || site === undefined || reach.sites.includes(site);
 

@@ -153,12 +153,13 @@ export interface RuledQuote {
   /** Ids of the rules that did something, in their order. */
   readonly rules: readonly string[];
   readonly becomes: readonly RuledChange[];
-  /** The person has to say yes; the words of whoever made the rule, or none. */
+  /** The user has to say yes; the words of the rule's author, or none. */
   readonly asks?: string;
   /** A cheaper printer. */
   readonly suggested?: PrinterName;
 }
 
+/** Prices a whole document with all its copies, as this ticket prints it. */
 export function quote(facts: PackedFacts, ticket: Ticket, profile: OwnPrices): Quote {
   const sides = impressionsInCopy(facts, ticket);
   const copies = copiesOf(facts, ticket);

@@ -64,6 +64,7 @@ export const finishersFor: Readonly<Record<Finishing, readonly Finisher[]>> = {
   "staple-punch": ["staple", "punch"],
 };
 
+/** Says whether a printer has every finisher that this finishing needs. */
 export const canFinish = (finishing: Finishing = "none", { finishings = {} }: Capabilities = neverAsked): boolean =>
   finishersFor[finishing].every((finisher) => finishings[finisher] !== undefined);
 
@@ -75,7 +76,7 @@ export const finishingsOf = (able: readonly (Capabilities | undefined)[]): reado
 export type SheetBack = "normal" | "flipped" | "rotated" | "manual-tumble";
 
 export interface RasterKinds {
-  /** By their IPP keywords, such as `srgb_8`. */
+  /** Raster types, by their IPP keywords, such as `srgb_8`. */
   readonly types: readonly string[];
   /** Dots per inch, the same both ways. */
   readonly dpi: readonly number[];
@@ -139,7 +140,7 @@ export interface Printer {
   readonly open?: OpeningHours;
   /** Confidential documents may be printed here. */
   readonly cleared?: boolean;
-  /** Site where it stands. */
+  /** Site of the printer. */
   readonly site?: string;
   /** Groups of printers that it is in, to which access rights apply. */
   readonly groups?: readonly string[];
@@ -156,6 +157,7 @@ export interface OpeningHours {
 /** Name of a printer that people read. */
 export const displayName = ({ name, title }: Pick<Printer, "name" | "title">): string => title ?? name;
 
+/** Way in which a printer counts pages: `none` if it counts nothing, undefined if that is not known. */
 export const countingOf = (printer: Pick<Printer, "evidence" | "countsNothing"> | undefined): CountingProfile | undefined =>
   printer?.countsNothing ? "none" : printer?.evidence;
 
@@ -179,7 +181,7 @@ export interface Queue {
    * this field keeps it, and takes the name for a mere name.
    */
   readonly trustedComputers?: readonly string[];
-  /** At the card, for users who leave it to the queue: `manual` lists their documents, `automatic` prints them. Absent: manual. */
+  /** Effect of a card, for users who leave it to the queue: `manual` lists their documents, `automatic` prints them. Absent: manual. */
   readonly release?: Exclude<ReleaseMode, "default">;
   /** State reported to clients whose job waits: the true one, or `completed` for clients that block on it. `auto`: by User-Agent. */
   readonly tell: "auto" | "held" | "completed";
@@ -198,12 +200,13 @@ export interface Queue {
 /** Name of a user's personal address of a queue: on a shared computer each user has one, beside the queue for all. */
 export const personalName = (queue: string, login: string): string => `${queue} (${login})`;
 
+/** Says whether a queue's pause holds a job back: it does for jobs that came since it began. */
 export const isPaused = ({ pausedSince = false }: Queue, { createdAt }: { readonly createdAt: number }): boolean =>
   pausedSince !== false && createdAt >= pausedSince;
 
 export interface Terminal {
   readonly name: TerminalName;
-  /** Printers that stand beside it. */
+  /** Printers beside the terminal. */
   readonly printers: readonly PrinterName[];
   readonly version?: number;
 }
@@ -295,6 +298,7 @@ export function asTold(ticket: Ticket, facts: PackedFacts, able: Capabilities = 
 export const leftOuts = ["color", "a3", "on-a4", "on-letter", "on-a3", "on-other"] as const;
 export type OmittedOption = (typeof leftOuts)[number];
 
+/** Lists what a printer will do otherwise than the ticket asks: colour in black, or other paper. */
 export function leftOut(ticket: Ticket, facts: PackedFacts, able: Capabilities = neverAsked): readonly OmittedOption[] {
   const instead = asTold(ticket, facts, able);
   const [wanted, told] = [tallyOfCopy(facts, ticket), tallyOfCopy(facts, instead)];

@@ -41,6 +41,7 @@ export interface QuotaAccount extends Account {
 }
 
 const prefix = "quota.";
+/** Says whether an account holds the rest of a quota, not credit. */
 export const isQuotaAccount = (id: AccountId): boolean => id.startsWith(prefix);
 
 /** Account of what is left in the span that begins on `first`. */
@@ -60,6 +61,7 @@ export function spanAt({ span, zone }: Pick<Quota, "span" | "zone">, at: number)
   return { first, next: dayAfter(span, first) };
 }
 
+/** Makes the account of a quota for one span, with the whole limit left. */
 export const openQuotaAccount = (id: AccountId, limit: number, next: string): QuotaAccount => ({
   ...{ id, limited: true, balance: money(limit), reserved: zero, allowances: zero, overdraft: zero, n: 0 },
   ...{ limit, next },
@@ -114,13 +116,14 @@ export function limitsOf(own: Quota | undefined, groups: readonly Quota[]): read
   });
 }
 
+/** Lists the limits of a quota, one for each unit that it limits. */
 export const limitsIn = (quota: Quota): readonly OwnLimit[] =>
   quotaUnits.flatMap((unit) => {
     const limit = quota.limits[unit];
     return limit === undefined ? [] : [{ unit, limit, quota }];
   });
 
-/** Pages lent to a box where somebody is who may print: enough for some documents, never most of what is left. */
+/** Pages lent to a box that has a user who may print: enough for some documents, never most of what is left. */
 const pagesLent = { least: 10, most: 100, share: 250 } as const;
 
 /** Amount to lend to a box that holds `there`, while `free` is lent to none. */

@@ -28,5 +28,6 @@ export function parseRanges(text: string): Ranges | undefined {
   return ranges;
 }
 
+/** Writes ranges as users do: "1-3, 5, 8-". No ranges are an empty text. */
 export const showRanges = (ranges: Ranges = []): string =>
   ranges.map(([from, to]) => (from === to ? String(from) : `${from}-${to >= highest ? "" : to}`)).join(", ");

@@ -18,7 +18,7 @@ export interface ReaderProfile {
   readonly form: CardForm;
 }
 
-/** By name. */
+/** Reader profiles by name. */
 export type ReaderProfiles = Readonly<Record<string, ReaderProfile>>;
 
 /** A site has a handful of makes of readers. */

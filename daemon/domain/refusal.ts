@@ -20,7 +20,7 @@ export type RefusalCode =
   | "box-needed" // `name` decides alone, or is the one that is asked
   | "box-not-awaited" // it is one of another cluster
   | "box-not-new" // joining would delete the data there
-  | "box-observes" // only a box that decides may do this
+  | "box-observes" // only a voter may do this
   | "box-expected" // `name` said something lately: an upgrade waits for it until `day`
   | "box-outdated" // its software is older than what its cluster has agreed on
   | "box-removed" // from its cluster, for ever
@@ -66,7 +66,7 @@ export type RefusalCode =
   | "join-token-unreadable"
   | "join-token-unknown" // used already, or of another cluster
   | "journal-forked" // the cluster has another history in its place
-  | "etcd-missing" // a box that decides needs it
+  | "etcd-missing" // a voter needs it
   | "jobs-wait-here" // `n` of them, which only this box can print
   | "job-password-wait" // for the PIN it was sent with; `number`: of a job that is released for another user
   | "job-not-here" // its bytes are in another box
@@ -84,7 +84,7 @@ export type RefusalCode =
   | "copier-silent" // `name` does not answer
   | "copier-not-counted" // `name` counted nothing in its trial
   | "orders-off" // the print room takes none
-  | "order-state" // it was accepted, printed or canceled meanwhile
+  | "order-state" // it was accepted, printed or canceled since
   | "update-by-system" // the machine's own system brings new versions
   | "update-under-way"
   | "update-unusable" // `detail` says why it cannot be installed
@@ -92,14 +92,14 @@ export type RefusalCode =
   | "pin-wrong" // of a job
   | "price-changed" // `total` is the price now
   | "payment-least" // the provider takes `total` at least
-  | "payment-off" // nobody pays on the web here
+  | "payment-off" // payments on the web are off here
   | "payment-refused" // the provider `name` does not take it; `told` is what it said
   | "payment-silent" // the provider `name` does not answer
   | "payments-open" // too many of one person, who should end one of them first
-  | "transfers-off" // nobody gives credit to others here
+  | "transfers-off" // transfers of credit are off here
   | "proof-needed" // of who sits at the page: the amount is large, or a second factor changes
-  | "provider-off" // nobody signs in with `name`
-  | "provider-refused" // what came back from `name` proves nobody
+  | "provider-off" // sign-in with `name` is off
+  | "provider-refused" // what came back from `name` proves no identity
   | "provider-silent" // `name` does not answer
   | "provider-unknown-person" // `name` calls them `login`
   | "public-name-needed" // providers send people back to a name
@@ -110,7 +110,7 @@ export type RefusalCode =
   | "queue-closed" // an administrator lets it take nothing
   | "queue-paused" // an administrator lets nothing of it be printed
   | "quota-reached" // of `owner` `name`: `left` of its `unit`s, `missing` more
-  | "registration-closed" // nobody makes their own account here
+  | "registration-closed" // people cannot make their own account here
   | "registration-code" // another one than in the mail
   | "registration-domain" // only addresses of `domains`
   | "registration-over" // its code is too old
@@ -139,7 +139,7 @@ export type RefusalCode =
   | "scan-not-made" // `detail` says why
   | "shuts-you-out" // an administrator would lose their own rights
   | "still-in-use"
-  | "not-at-printer" // `name`: its user is outside the site's network, and nothing says that they stand there
+  | "not-at-printer" // `name`: its user is outside the site's network, and nothing says that they are there
   | "strength-too-low"
   | "test-page-not-printed" // `reason` says why
   | "receipt-counted" // its till was counted since
@@ -148,7 +148,7 @@ export type RefusalCode =
   | "till-keeps-cash" // `name` pays nothing out
   | "till-open" // `name`, by the cashier `by`
   | "visits-full" // too many people without an account at once
-  | "visits-off" // nobody prints without an account here
+  | "visits-off" // printing without an account is off here
   | "voucher-over" // its time has ended
   | "voucher-unknown"
   | "voucher-used"
@@ -163,8 +163,10 @@ export interface Refusal {
   readonly with?: Readonly<Record<string, string | number>>;
 }
 
+/** Makes a refusal; `facts` fill in its sentence. */
 export const refuse = (code: RefusalCode, facts?: Refusal["with"]): Refusal => (facts ? { refused: code, with: facts } : { refused: code });
 
+/** Says whether an outcome is a refusal. */
 export const isRefusal = (value: unknown): value is Refusal =>
   typeof value === "object" && value !== null && "refused" in value && typeof value.refused === "string";
 

@@ -25,7 +25,7 @@ export interface ReportMail {
   readonly zone: string;
   /** First day of the last period that was mailed, or that was over when this was set up. */
   readonly sent: string;
-  /** Last row of the ledger that the last mail covered. What comes later about its days stands in the next one. */
+  /** Last row of the ledger that the last mail covered. What comes later about its days goes into the next one. */
   readonly upTo?: number;
   /** A box is sending that period. Absent: its mails are on the disk of that box, or delivered. */
   readonly sending?: {

@@ -23,7 +23,7 @@ export interface ReportSums {
   readonly scans: number;
   /** Less what was given back in that time. */
   readonly charged: number;
-  /** Documents that nobody released. */
+  /** Documents that were never released. */
   readonly unprinted: number;
   /** Money that was saved, by cause, and sheets by all of them. */
   readonly savedNotReleased: number;
@@ -40,8 +40,10 @@ export const noSums: ReportSums = {
   ...{ savedNotReleased: 0, savedBlack: 0, savedTwoSided: 0, savedCheaper: 0, savedSheets: 0, declined: 0 },
 };
 
+/** Money saved by all causes together. */
 export const savedBy = (sums: ReportSums): number => sums.savedNotReleased + sums.savedBlack + sums.savedTwoSided + sums.savedCheaper;
 
+/** Pages in black and in colour together. */
 export const pagesOf = ({ mono, color }: Pick<ReportSums, "mono" | "color">): number => mono + color;
 
 /** Says whether there is anything to show; sums can also be of nothing but jobs. */
@@ -79,7 +81,7 @@ export interface SumsQuery {
   readonly only?: Readonly<Partial<Record<ReportKey, string>>>;
   /** Jobs of these people only. */
   readonly users?: readonly UserId[];
-  /** Beside those of `users`: jobs for these departments, whoever is in them now. */
+  /** Departments whose jobs count beside those of `users`, regardless of their present members. */
   readonly departments?: readonly string[];
   /** Last row of the ledger that counts. Absent: all of them. */
   readonly upTo?: number;
@@ -120,7 +122,9 @@ export type ReportName = (typeof reportNames)[number];
 /** A statement is of one person, who is asked for on the page. */
 export const mailedReports = [...jobReports, "transactions", ...deviceReports] as const;
 
+/** Says whether a report sums jobs. */
 export const isJobReport = (name: ReportName): name is JobReportName => jobReports.some((each) => each === name);
+/** Says whether a report is about printers and boxes. */
 export const isDeviceReport = (name: ReportName): name is DeviceReportName => deviceReports.some((each) => each === name);
 
 export const reportFormats = ["csv", "xlsx", "pdf"] as const;

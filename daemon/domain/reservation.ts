@@ -45,7 +45,7 @@ export interface Reservation {
   readonly at: number;
 }
 
-/** Made by a box that was cut off: its job may have gone its own way meanwhile, and know nothing of it. */
+/** Says whether a box made it while cut off: its job may have gone its own way since, and know nothing of it. */
 export const isJournalled = ({ id, job, settler, epoch = 1, attempt }: Reservation): boolean =>
   id !== reservationId(job, settler, epoch, attempt);
 

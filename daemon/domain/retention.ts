@@ -28,5 +28,7 @@ export const shortestStay = 90;
 export const daysOfLeavers = ({ history }: Pick<Retention, "history">): number => Math.max(history, shortestStay);
 
 const dayMs = 24 * 60 * 60_000;
+/** Time so many days of 24 hours before `now`, ms since 1970. */
 export const daysAgo = (now: number, days: number): number => now - days * dayMs;
+/** Time so many days of 24 hours after `at`, ms since 1970. */
 export const daysAfter = (at: number, days: number): number => at + days * dayMs;

@@ -37,11 +37,11 @@ export const everybody = "*";
 
 export interface RightVerdict {
   readonly allowed: boolean;
-  /** Group whose tick decided. Absent: nobody ticked anything. */
+  /** Group whose tick decided. Absent: no tick applies. */
   readonly group?: string;
 }
 
-/** Functions that nobody has unless a tick gives them. */
+/** Functions that no user has unless a tick gives them. */
 const neverByDefault: ReadonlySet<PrinterFunction> = new Set(["admin", "free"]);
 
 /** A printer with the groups that it is in. */

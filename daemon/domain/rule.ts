@@ -93,7 +93,9 @@ export interface RuleOutcome {
   readonly permille?: number;
 }
 
+/** The same ticket without colour. */
 export const inBlack = (ticket: Ticket): Ticket => ({ ...ticket, color: "monochrome" });
+/** The same ticket on both sides, turned on the long edge. */
 export const onBothSides = (ticket: Ticket): Ticket => ({ ...ticket, sides: "two-sided-long-edge" });
 
 export interface RulePrinter {

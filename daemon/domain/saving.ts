@@ -1,4 +1,4 @@
-// Savings: what a print did not use, because a rule changed it, it went to a cheaper printer, or nobody fetched it.
+// Savings: what a print did not use, because a rule changed it, it went to a cheaper printer, or it was never released.
 import { type Money, money, rounded } from "./money.ts";
 
 /** Black instead of colour, both sides of a sheet, a cheaper printer, and a document that was never released. */

@@ -1,5 +1,5 @@
 // The settlement of one release: judged by its evidence, and priced as it was reserved. The box with the evidence calculates it; others
-// book it as it stands.
+// book it unchanged.
 import { copiesOf, sidesOf } from "./document.ts";
 import { type CountingProfile, type Evidence, judge, type ReviewReason } from "./evidence.ts";
 import type { AccountId } from "./ids.ts";

@@ -20,10 +20,10 @@ export interface Source {
   readonly version?: number;
 }
 
-/** The last run of a source. Its number stands in each of its commands: those of an older run are refused. */
+/** The last run of a source. Its number is in each of its commands: those of an older run are refused. */
 export interface SourceRun {
   readonly source: SourceName;
-  /** From 1. */
+  /** Number of the run, from 1. */
   readonly run: number;
   /** Box that reads. */
   readonly box: BoxId;

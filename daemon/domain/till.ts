@@ -1,4 +1,4 @@
-// The cash desk. A till stands at one box, which alone takes money there: so its lines and receipts are numbered without gaps, also while
+// The cash desk. A till belongs to one box, which alone takes money there: so its lines and receipts are numbered without gaps, also while
 // that box is cut off. Totals never restart.
 import { dateAt, firstDay } from "./calendar.ts";
 import { defined } from "./defined.ts";
@@ -6,12 +6,13 @@ import type { AccountId, BoxId, RowId, TillName, UserId } from "./ids.ts";
 import { type Money, money, zero } from "./money.ts";
 import type { Vat } from "./vat.ts";
 
-/** Money of a till by its form. `card`: slips of a card terminal that stands beside it. */
+/** Money of a till by its form. `card`: slips of a card terminal beside it. */
 export const payForms = ["cash", "cheque", "card"] as const;
 export type PayForm = (typeof payForms)[number];
 export type Amounts = Readonly<Record<PayForm, Money>>;
 
 export const noAmounts: Amounts = { cash: zero, cheque: zero, card: zero };
+/** Sum of cash, cheques and card slips. */
 export const sumOf = (amounts: Amounts): Money => money(payForms.reduce((sum, form) => sum + amounts[form], 0));
 /** `sign` -1 takes the second away from the first. */
 export const added = (one: Amounts, other: Partial<Amounts>, sign: 1 | -1 = 1): Amounts => {
@@ -32,12 +33,12 @@ export interface Till {
   readonly paysOut?: boolean;
   /** Place whose midnight ends its days, by its IANA name. */
   readonly zone: string;
-  /** Coin acceptors of its box fill it: it opens with the first coin, and is counted when somebody empties it. */
+  /** Coin acceptors of its box fill it: it opens with the first coin, and is counted when it is emptied. */
   readonly automatic?: true;
   readonly version?: number;
 }
 
-/** Money in an automatic till that belongs to nobody known. Whoever counts the till settles it. */
+/** Money in an automatic till whose owner is not known. The cashier who counts the till settles it. */
 export interface UnclaimedCash {
   readonly at: number;
   /** Absent: the device cannot say how much. */
@@ -145,13 +146,14 @@ export interface TillLine {
   /** Its day was closed before it was told. */
   readonly late?: true;
   readonly closing?: TillClosing;
-  /** Work of the cashier who has counted. Their name stands in the row alone, whose words can be deleted. */
+  /** Work of the cashier who has counted. Their name is in the row alone, whose words can be deleted. */
   readonly session?: Omit<TillSession, "by">;
   readonly unclaimed?: UnclaimedCash;
 }
 
 export const noTotals: TillTotals = { receipts: 0, taken: zero, back: zero };
 
+/** State of a till that was never used: no money, no lines, the first series of receipts. */
 export const newTillState = (till: TillName, life: string): TillState => ({
   ...{ till, held: noAmounts, lines: 0, receipts: 0, life, series: 1, totals: noTotals, periods: {}, recent: [] },
 });
@@ -162,6 +164,7 @@ export const openedByItself = (till: Pick<Till, "name" | "automatic">, state: Ti
     ? state
     : { ...state, open: { by: till.name, at, first: state.lines + 1, float: state.held.cash, totals: noTotals } };
 
+/** Id of a till's account in the ledger. */
 export const tillAccount = (till: TillName): AccountId => `till.${till}` as AccountId;
 
 /** Calendar years: accounts of schools, too, end with December. */
@@ -243,6 +246,7 @@ export function withLine(before: TillState, { zone }: Pick<Till, "zone">, at: nu
   };
 }
 
+/** Says whether a day, a month or a year of a till has ended and is not closed yet. */
 export const isPeriodOver = ({ periods }: TillState, { zone }: Pick<Till, "zone">, at: number): boolean =>
   closingSpans.some((span) => (periods[span]?.start ?? "9999") < periodStart(span, at, zone));
 

@@ -11,4 +11,5 @@ export function sameDocumentKey({ sender, document, title, ticket, activity }: J
   return JSON.stringify([...whose, document?.hash, title, activity, options]);
 }
 
+/** Says whether a job's document was marked as sent twice. */
 export const isSentTwice = ({ document }: Job): boolean => document?.sentTwice === true;

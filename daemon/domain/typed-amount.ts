@@ -37,7 +37,7 @@ export function readTypedAmount(text: string): TypedAmount | undefined {
   const [, groups, separator = "", point, fraction] = grouped.exec(digits) ?? [];
   const [, whole = "", decimals = ""] = decimal.exec(digits) ?? [];
   if (groups !== undefined) {
-    // One group behind a point or comma may as well be decimals, unless nothing or a zero stands before it.
+    // One group behind a point or comma may as well be decimals, unless nothing or a zero comes before it.
     const unclear = decimals !== "" && /[.,]/.test(separator) && point === undefined;
     if (unclear)
       return whole.startsWith("0") ? { amount: amountOf(whole, decimals) } : { either: [amountOf(whole, decimals), amountOf(groups)] };

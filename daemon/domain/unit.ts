@@ -11,7 +11,7 @@ export interface Unit {
   /** Name that is shown. Absent: the word. */
   readonly title?: string;
   readonly comment?: string;
-  /** Head of a department, or whoever answers for an activity, a group or a site. */
+  /** Head of a department, or the user who answers for an activity, a group or a site. */
   readonly manager?: UserId;
   /** Directory or list that it comes from. */
   readonly source?: SourceName;
@@ -24,7 +24,7 @@ export interface Unit {
   readonly version?: number;
 }
 
-/** Stands among a person's activities for every one of the place. */
+/** Entry among a user's activities that means every one of the place. */
 export const everyActivity = "*";
 
 /** Activity that a person can choose. */

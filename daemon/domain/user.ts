@@ -48,9 +48,9 @@ export interface User {
   /** The address as an administrator entered it. The person is known by it while it is also `email`, which they may change themselves. */
   readonly enteredEmail?: string;
   readonly release: ReleaseMode;
-  /** At printers' screens, titles of documents show their first letter only. */
+  /** Titles of documents show their first letter only at printers' screens. */
   readonly titlesHidden?: boolean;
-  /** At printers' screens, visits end later. */
+  /** Sessions at printers' screens end later. */
   readonly moreTime?: boolean;
   /** Keys of the unique indexes this person holds: `/q/card/…` and `/q/code/…` without their prefix. */
   readonly cards: readonly string[];
@@ -64,7 +64,7 @@ export interface User {
   readonly scope?: RoleScope;
   /** Absent: a member of the house. */
   readonly kind?: "guest";
-  /** Session of somebody without an account (`daemon/domain/visit.ts`): they are in no list of people. */
+  /** Session of a visitor without an account (`daemon/domain/visit.ts`): they are in no list of people. */
   readonly visit?: string;
   readonly comment?: string;
   readonly homeFolder?: string;
@@ -78,11 +78,11 @@ export interface User {
   readonly lastActivity?: string;
   readonly site?: string;
   readonly sources?: readonly PersonSource[];
-  /** End of a guest's account, or of somebody's time here, ms since 1970. */
+  /** End of a guest's account, or of a user's time here, ms since 1970. */
   readonly endsAt?: number;
   /** Left at this time: cards, code and sign-ins are off. Closed as soon as nothing of theirs is open. */
   readonly leavingSince?: number;
-  /** Erased at this time, ms since 1970: who stands here again came back since. */
+  /** Erased at this time, ms since 1970: a user who is here again has come back since. */
   readonly erasedAt?: number;
   /** Times that they came back after they had left: browsers of the time before stay signed out. */
   readonly returns?: number;
@@ -185,6 +185,7 @@ export function lockedUntil(lock: Lock | undefined, limit: TryLimit, now: number
   return oldest === undefined ? undefined : oldest + limit.withinMs;
 }
 
+/** Adds a wrong try to a lock, keeping only the tries that still count for its limit. */
 export const afterWrongTry = (lock: Lock | undefined, limit: TryLimit, now: number): Lock => ({
   ...lock,
   tries: [...triesWithin(lock, limit, now), now].slice(-limit.most),
@@ -195,4 +196,5 @@ export const codeDigits = (users: number): number => 4 + Math.ceil(Math.log10(Ma
 
 /** One to spare: a code given today still signs in when there are ten times as many people. */
 const spareDigits = 1;
+/** Digits of a new code for so many users: those that are needed, and one to spare. */
 export const codeDigitsToSet = (users: number): number => codeDigits(users) + spareDigits;

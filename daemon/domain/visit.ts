@@ -1,4 +1,5 @@
-// A visit: somebody without an account sends documents, pays, and prints them with a code. It ends after an hour, with all of its documents.
+// A visit: a person without an account sends documents, pays, and prints them with a code. It ends after an hour, with all of its
+// documents.
 import { codeDigits } from "./user.ts";
 
 const minuteMs = 60_000;

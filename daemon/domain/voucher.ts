@@ -4,7 +4,7 @@ import type { Money } from "./money.ts";
 /** Vouchers that were made, or imported, together. */
 export interface VoucherBatch {
   readonly id: string;
-  /** Purpose, as it stands on the cards and in statements. */
+  /** Purpose, as it is written on the cards and in statements. */
   readonly title: string;
   /** Value of each; absent: a list with several values. */
   readonly amount?: Money;
@@ -31,11 +31,11 @@ export const mostInBatch = 5_000;
 /** Cards that one command adds: each is a key of its transaction. */
 export const mostAddedAtOnce = 200;
 
-/** Letters and digits that nobody takes for one another. */
+/** Letters and digits that are not mistaken for one another. */
 const alphabet = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ";
 const codeLength = 12;
 
-/** 60 bits: nobody finds one by trying. */
+/** Makes the code of a voucher from random bytes. 60 bits: too many to find one by trying. */
 export const voucherCode = (random: Uint8Array): string =>
   Array.from(random.subarray(0, codeLength), (byte) => alphabet[byte % alphabet.length]).join("");
 
