@@ -17,7 +17,7 @@ export interface ComparedAccounting {
   rows(limit: number): readonly { readonly row: Row }[];
 }
 
-/** The books in themselves, letting others work in between; then, at one moment, beside the accounts. */
+/** Verifies the ledger in itself, letting others work in between; then, at one moment, beside the accounts. */
 export async function verifyBeside(
   books: VerifiableBooks,
   standing: ComparedAccounting,
@@ -29,7 +29,7 @@ export async function verifyBeside(
   return sentence === undefined ? verdict : { ok: false, sentence };
 }
 
-/** Rows that came meanwhile, then those still in the outbox. */
+/** Rows that came since the verification, then those still in the outbox. */
 function* later(books: VerifiableBooks, verified: number, standing: ComparedAccounting): Iterable<Row> {
   yield* books.rowsAfter(verified);
   for (const { row } of standing.rows(Number.POSITIVE_INFINITY)) yield row;

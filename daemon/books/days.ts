@@ -39,7 +39,7 @@ export function printed(books: BooksFile, printers: readonly string[], from: num
   return { impressions: number("impressions"), color: number("color"), sheets: number("sheets") };
 }
 
-/** From `from` on, before `to`; ms since 1970. `users`: of these people only. */
+/** Sums the period from `from` on, before `to`; ms since 1970. `users`: of these people only. */
 export function takings(books: BooksFile, from: number, to: number, users?: readonly UserId[]): Takings {
   const sum = (path: string, kind: string): string => `coalesce(sum(json_extract(json, '${path}')) FILTER (WHERE kind = '${kind}'), 0)`;
   const found = books.guard(() =>

@@ -29,7 +29,7 @@ export function marksOf(salt: string, { user, logins, names }: PersonWords): Wor
   return { salt, hashes: [...new Set([...marked("login", logins), ...marked("name", names)])], since: madeAt(user) - clocksDifferMs };
 }
 
-/** Time in which a word was a name of somebody who was erased. */
+/** Time in which a word was a name of a user who was erased. */
 interface Span {
   readonly since: number;
   readonly until: number;
@@ -61,12 +61,12 @@ export class ErasedPeople {
     return user !== undefined && at <= (this.#byId.get(user) ?? Number.NEGATIVE_INFINITY);
   }
 
-  /** Says whether this was the login, at that time, of somebody who was erased since. A row may name the device behind it. */
+  /** Says whether this was the login, at that time, of a user who was erased since. A row may name the device behind it. */
   isLogin(word: unknown, at: number): boolean {
     return typeof word === "string" && this.#isMarked("login", word.replace(/ at [\d.:a-f]+$/i, ""), at);
   }
 
-  /** Says whether a text names somebody who was there at that time and was erased since. */
+  /** Says whether a text names a user who was there at that time and was erased since. */
   isIn(text: unknown, at: number): boolean {
     if (this.#marks.size === 0 || typeof text !== "string") return false;
     const words = text.split(/[\s,;:()"“”«»]+/).filter((word) => word !== "");

@@ -72,7 +72,10 @@ export interface Books {
   close(): void;
 }
 
-/** Throws Fault data-damaged with a sentence. `readOnly` looks into the books of a stopped box. `salts`: also rows from before salts get one. */
+/**
+ * Opens the ledger. Throws Fault data-damaged with a sentence. `readOnly` looks into the ledger of a stopped box. `salts`: also rows from
+ * before salts get one.
+ */
 export function openBooks(path: string, options: { readonly readOnly?: boolean; readonly salts?: boolean } = {}): Books {
   const file = new BooksFile(path, options);
   return {

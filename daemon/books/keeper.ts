@@ -5,7 +5,7 @@ import { isFault } from "../runtime/faults.ts";
 import type { Log } from "../runtime/log.ts";
 import type { BooksFile } from "./books.ts";
 
-/** Rows of one revision stand in one batch, never apart. */
+/** A row in the outbox. Rows of one revision go into one batch, never apart. */
 interface WaitingRow {
   readonly row: Row;
   readonly revision: number;
@@ -37,7 +37,7 @@ const gatherMs = 50;
  * Rows are already durable in the outbox.
  */
 const [gatherTimes, mostGatherMs] = [4, 500];
-/** After a fault, such as a full disk: the rows wait safely in the outbox meanwhile. */
+/** Pause after a fault, such as a full disk: the rows wait safely in the outbox. */
 const retryAfterMs = 5_000;
 
 export class Keeper {
@@ -64,7 +64,7 @@ export class Keeper {
     this.wake();
   }
 
-  /** Rows that are not in the books yet. */
+  /** Rows that are not in the ledger yet. */
   get behind(): number {
     return this.#options.outbox.rowsWaiting;
   }
@@ -74,7 +74,7 @@ export class Keeper {
     return this.#problem;
   }
 
-  /** Calls when the books have the rows up to a revision. The answer stops the calls. */
+  /** Calls when the ledger has the rows up to a revision. The answer stops the calls. */
   follow(tell: (revision: number) => void): () => void {
     this.#followers.add(tell);
     return () => this.#followers.delete(tell);
@@ -88,13 +88,13 @@ export class Keeper {
     this.#running ??= this.#run();
   }
 
-  /** Resolves when the books hold all that the outbox holds now, or a fault has put it off. */
+  /** Resolves when the ledger holds all that the outbox holds now, or a fault has put it off. */
   async settled(): Promise<void> {
     this.wake();
     while (this.#running) await this.#running;
   }
 
-  /** Resolves when the books hold every row that was committed before this call, or a fault has put them off. */
+  /** Resolves when the ledger holds every row that was committed before this call, or a fault has put them off. */
   caughtUp(): Promise<void> {
     if (this.#closed || this.behind === 0) return Promise.resolve();
     const { promise, resolve } = Promise.withResolvers<void>();
@@ -157,7 +157,7 @@ export class Keeper {
         { incarnation, revision: last.revision },
       );
       for (const tell of this.#followers) tell(last.revision);
-      // From here on the rows are in the books; killed before the trim, they are read, found there and trimmed the next time.
+      // From here on the rows are in the ledger; killed before the trim, they are read, found there and trimmed the next time.
       await outbox.trimRows(rows);
       if (this.#closed) return;
     }

@@ -8,7 +8,10 @@ import { clocksDifferMs } from "./due-words.ts";
 /** Years of printing; a file that people read has no use for more. */
 const mostRows = 50_000;
 
-/** Oldest first. `logins`: those by which acts of administrators name them, from the time they came on: before, somebody else may have had them. */
+/**
+ * Lists the rows about a user, oldest first. `logins`: those by which acts of administrators name them, from the time they came on: before,
+ * another user may have had them.
+ */
 export function personRows(books: BooksFile, user: UserId, logins: readonly string[]): Row[] {
   const own = (kind: string): string => `SELECT seq FROM row WHERE kind = '${kind}' AND json_extract(json, '$.user') = ?1`;
   const found = books.guard(() =>
@@ -30,7 +33,7 @@ export interface FormerPerson {
   readonly login: string;
 }
 
-/** The last person whose money moved under this login. undefined: nobody, or their names were deleted. */
+/** The last person whose money moved under this login. undefined: none, or their names were deleted. */
 export function formerPerson(books: BooksFile, login: string): FormerPerson | undefined {
   const found = books.guard(() =>
     books.database

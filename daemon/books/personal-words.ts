@@ -7,7 +7,7 @@ import type { Row } from "../domain/ledger.ts";
 const personalFields = ["by", "login", "named", "title", "reason", "subject", "detail", "stopper"] as const;
 export type PersonalField = (typeof personalFields)[number];
 
-/** A row as the books keep it. Only rows with a salt have hashed words; others are covered in clear. */
+/** A row as the ledger keeps it. Only rows with a salt have hashed words; others are covered in clear. */
 export type KeptRow = Row & {
   /** Salts of the fields that are left, once one was deleted: its own went with it. */
   readonly salts?: Readonly<Partial<Record<PersonalField, string>>>;
@@ -19,7 +19,7 @@ export type KeptRow = Row & {
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** 64 bits for each of eight fields: nobody finds a word by trying. */
+/** 64 bits for each of eight fields: too many to find a word by trying. */
 const saltDigits = 16;
 
 function saltsOf(salt: string): (field: PersonalField) => string {
@@ -44,6 +44,7 @@ function without(row: Record<string, unknown>, field: PersonalField): void {
   } else delete row[field];
 }
 
+/** Says whether the chain covers hashes of a row's personal words, not the words themselves. */
 export const isSalted = ({ salt, salts, deleted, sealed }: KeptRow): boolean =>
   salt !== undefined || salts !== undefined || deleted !== undefined || sealed !== undefined;
 
@@ -94,7 +95,7 @@ export function withoutWords(row: KeptRow, fields: readonly PersonalField[]): Ke
  */
 export const saltedLate = (row: Row, json: string): Row => ({ ...row, salt: hash("sha256", json, "base64url").slice(0, 22) });
 
-/** Hashes, and what is sealed, stand in the place of these fields: a row that brings its own could pass for another one. */
+/** Says whether a row brings its own `words` or `sealed`. Hashes and what is sealed go there: such a row could pass for another one. */
 export const hasForgedWords = (row: object): boolean => "words" in row || "sealed" in row;
 
 /**
@@ -108,7 +109,7 @@ export function namelessAct(act: string, row: object): string {
   return names.some((name) => name !== "" && key.includes(name)) ? hiddenAct(act, act.length) : hiddenAct(act, at);
 }
 
-/** Identities under which the rows of an act may stand: with its key, without it, and from before feature level 2. */
+/** Identities under which the rows of an act may be stored: with its key, without it, and from before feature level 2. */
 export const namesOfAct = (act: string): readonly string[] => [
   ...new Set([hiddenAct(act, act.lastIndexOf(".")), hiddenAct(act, act.length), act]),
 ];

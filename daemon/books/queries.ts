@@ -84,6 +84,7 @@ export interface ArchiveRow {
   readonly who?: readonly [salt: string, word: string];
 }
 
+/** Yields the rows from `first` to `last` as their hashes cover them; those of tills with the cashier's name and its salt. */
 export function* archiveRows(books: BooksFile, first: number, last: number): Generator<ArchiveRow> {
   for (const { seq, hash, json } of storedRows(books, first)) {
     if (seq > last) return;
@@ -93,7 +94,7 @@ export function* archiveRows(books: BooksFile, first: number, last: number): Gen
   }
 }
 
-/** Up to and with row `last`: a backup cuts the books where it cut the state. */
+/** Yields the ledger as lines, up to and with row `last`: a backup cuts the ledger where it cut the state. */
 export function* dump(books: BooksFile, last = Number.POSITIVE_INFINITY): Generator<string> {
   for (const row of storedRows(books)) {
     if (row.seq > last) return;
@@ -101,6 +102,7 @@ export function* dump(books: BooksFile, last = Number.POSITIVE_INFINITY): Genera
   }
 }
 
+/** Hash of the chain at a row, in hex. undefined: no such row. */
 export function hashOf(books: BooksFile, seq: number): string | undefined {
   const row = books.guard(() => books.database.prepare("SELECT hash FROM row WHERE seq = ?").get(seq));
   return row && Buffer.from(row.hash as Uint8Array).toString("hex");
@@ -145,9 +147,11 @@ export function tillRows(books: BooksFile, till: TillName, { closings, before, l
   return found.map(({ json }) => books.row(json) as MoneyRow | TillRow);
 }
 
+/** Says whether any row of the ledger has a leg. */
 export const hasMoney = (books: BooksFile): boolean =>
   books.guard(() => books.database.prepare("SELECT 1 FROM leg LIMIT 1").get()) !== undefined;
 
+/** Sums the legs of each account and currency, over the whole ledger. */
 export function balances(books: BooksFile): AccountSum[] {
   const found = books.guard(() =>
     books.database.prepare("SELECT account, currency, sum(amount) AS balance, count(*) AS legs FROM leg GROUP BY account, currency").all(),
@@ -213,6 +217,7 @@ function factsAre({ facts = {}, saved }: Pick<EndedJobsQuery, "facts" | "saved">
   return where.length === 0 ? undefined : [`seq IN (SELECT seq FROM job_report WHERE ${where.join(" AND ")})`, ...values];
 }
 
+/** Finds a page of ended jobs by user, time, printer, end or words. */
 export function endedJobs(books: BooksFile, asked: EndedJobsQuery): EndedJobs {
   const { user, users, review = false, since = 0, to, end, printer, printed, search, before, limit } = asked;
   // "+": by the jobs' own indexes; that of all times would lead through every row since then.

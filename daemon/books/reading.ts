@@ -28,7 +28,7 @@ export class Reading {
     this.#clock = clock;
   }
 
-  /** Throws what the books throw, and Fault overloaded when the thread ends before it has answered. */
+  /** Asks the thread. Throws what the ledger throws, and Fault overloaded when the thread ends before it has answered. */
   ask<Name extends keyof Questions>(name: Name, ...given: QuestionInput<Name>): Promise<Answer<Name>> {
     this.#awaitRest();
     return new Promise((resolve, reject) => {

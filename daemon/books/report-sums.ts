@@ -81,7 +81,7 @@ export class ReportSumsFile {
     const first = this.#counted();
     for (let after = first; after < last; after += rowsAtOnce) {
       const upTo = Math.min(last, after + rowsAtOnce);
-      // Not IMMEDIATE, which would lock the ledger, too: its rows are written meanwhile.
+      // Not IMMEDIATE, which would lock the ledger, too: its rows are written during the count.
       database.exec("BEGIN");
       try {
         this.#count(after, upTo);
@@ -237,7 +237,7 @@ const nearestMonth = (at: number): number => {
   return at - beginningOf(month) <= beginningOf(month + 1) - at ? month : month + 1;
 };
 
-/** Quarters stand behind all months. */
+/** Number of the first quarter: quarters come after all months. */
 const firstQuarter = 1_000_000;
 const quarterOf = (month: number): number => firstQuarter + Math.floor(month / 3);
 

@@ -66,9 +66,10 @@ export interface RowRange {
   readonly upTo: number;
 }
 
+/** Rows that a query covers: those of its period, from the ledger's beginning up to `upTo`. */
 export const rangeOf = ({ from, to, upTo = Number.MAX_SAFE_INTEGER }: TransactionsQuery): RowRange => ({ from, to, after: 0, upTo });
 
-/** Calls `act` while the facts of these rows stand in a table of their own: several sums of them read each row once. */
+/** Calls `act` while the facts of these rows are in a table of their own: several sums of them read each row once. */
 export function withFacts(books: LedgerTables, range: RowRange, act: () => void): void {
   books.database.prepare(`CREATE TEMP TABLE facts AS ${facts("seq")} SELECT * FROM facts`).run({ ...range });
   act();
@@ -90,6 +91,7 @@ export function* jobLines(books: LedgerTables, asked: ReportFilter & Pick<SumsQu
   }
 }
 
+/** Reads a line of a report out of a row that SQLite answered. */
 export const lineIn = (row: Record<string, unknown>): ReportLine => ({ key: String(row["key"]), ...sumsIn(row) });
 
 /** Each job once, whichever groups its user is in. */
@@ -98,6 +100,7 @@ export function jobTotal(books: LedgerTables, asked: ReportFilter, range?: RowRa
   return sumsIn(books.database.prepare(`${range ? facts(by) : ""} SELECT ${sums} FROM facts ${where}`).get({ ...range, ...given }));
 }
 
+/** Says whether any sum of a line is not zero. */
 export const isSomething = (line: ReportSums): boolean => fields.some((field) => line[field] !== 0);
 
 /** Values of a statement that reads what some people or departments did. */
@@ -125,6 +128,7 @@ function filterOf({ only = {}, users, departments }: ReportFilter) {
   };
 }
 
+/** Says whether a filter narrows a report to some users, or by a fact of the jobs. */
 export const isNarrowed = ({ only = {}, users }: ReportFilter): boolean =>
   users !== undefined || Object.values(only).some((value) => value !== undefined);
 
@@ -151,9 +155,11 @@ function pageOf(
   return { lines: sorted.slice(skip, skip + most), ...(others.length > 0 ? { others: { n: others.length, sums: added(others) } } : {}) };
 }
 
+/** Number of the ledger's last row; 0 for an empty one. */
 export const lastRow = (books: LedgerTables): number =>
   Number(books.database.prepare("SELECT max(seq) AS last FROM row").get()?.["last"] ?? 0);
 
+/** Reads the sums out of a row that SQLite answered; missing ones are 0. */
 export const sumsIn = (row: Record<string, unknown> | undefined): ReportSums =>
   Object.fromEntries(fields.map((field) => [field, Number(row?.[field] ?? 0)])) as unknown as ReportSums;
 
@@ -191,6 +197,7 @@ export function moneyLines(
   return found.map(lineIn);
 }
 
+/** Sums the movements of money in a period, by kind. */
 export const transactions = (books: BooksFile, asked: TransactionsQuery): ReportResult =>
   books.guard(() => {
     const range = rangeOf(asked);
@@ -213,6 +220,7 @@ export const lateMovements = (books: BooksFile, asked: LateRowsQuery): ReportSum
     added(moneyLines(books, asked.department === undefined ? {} : { department: asked.department }, lateRange(asked), "seq")),
   );
 
+/** Adds lines up, field by field. */
 export const added = (lines: readonly ReportSums[]): ReportSums =>
   Object.fromEntries(fields.map((field) => [field, lines.reduce((sum, line) => sum + line[field], 0)])) as unknown as ReportSums;
 

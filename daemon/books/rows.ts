@@ -24,6 +24,7 @@ export const noHash: Uint8Array = new Uint8Array(32);
 export const chained = (before: Uint8Array, row: KeptRow, json: string): Uint8Array =>
   hash("sha256", Buffer.concat([before, Buffer.from(coveredText(row, json))]), "buffer");
 
+/** Text of a row that its hash covers: with hashes for personal words if it is salted, else its JSON as stored. */
 export const coveredText = (row: KeptRow, json: string): string => (isSalted(row) ? canonical(coveredBy(row)) : json);
 
 export interface StoredRow {

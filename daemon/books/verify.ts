@@ -32,6 +32,7 @@ const legsOfALook = 20;
 /** Waited for between slices. */
 export type PauseBetweenSlices = (rows: number) => Promise<void>;
 
+/** Verifies the whole ledger in one go, without letting other work run. */
 export function verify(books: BooksFile): Verification {
   const work = verifying(books, new Check());
   for (;;) {

@@ -3,7 +3,10 @@ import type { AccountId } from "../domain/ids.ts";
 import { isMoneyRow, type Row } from "../domain/ledger.ts";
 import type { OutboxRow } from "../state/keys.ts";
 
-/** By time, but each account's rows by their counter: a journal's rows are booked later than they say. All that wait must be given. */
+/**
+ * Orders rows by time, but each account's rows by their counter: a journal's rows are booked later than they say. All that wait must be
+ * given.
+ */
 export function inAccountOrder(waiting: readonly OutboxRow[]): readonly Row[] {
   const byTime = waiting.toSorted((a, b) => a.at - b.at || a.index - b.index);
   const accounts = new Map<AccountId, OutboxRow[]>();
