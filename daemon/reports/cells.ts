@@ -5,6 +5,7 @@ import { type Language, locales } from "../words/say.ts";
 import type { ColumnKind } from "./definitions.ts";
 import type { ReportTable, ReportTableRow } from "./table.ts";
 
+/** Writes one figure by the kind of its column, in the reader's language; null is an empty cell. */
 export function cellText(language: Language, value: number | null, kind: ColumnKind | undefined, currency: string): string {
   if (value === null) return "";
   if (kind === "money") return formatMoney(language, money(Math.round(value)), currency);

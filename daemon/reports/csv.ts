@@ -8,9 +8,11 @@ const separators: Readonly<Record<Language, string>> = { fr: ";", en: "," };
 /** Without it a spreadsheet takes UTF-8 for something older. */
 const byteOrderMark = "\uFEFF";
 
+/** Writes a whole report as CSV: its heads, its rows and its total. */
 export const csvOf = (table: ReportTable, language: Language): string =>
   Buffer.concat([csvHead(table, language), csvRows(table, [...table.rows, table.total], language)]).toString();
 
+/** First line of the file: a byte order mark and the heads of the columns. */
 export const csvHead = ({ columns }: ReportTable, language: Language): Uint8Array =>
   Buffer.from(
     byteOrderMark +
@@ -20,6 +22,7 @@ export const csvHead = ({ columns }: ReportTable, language: Language): Uint8Arra
       ),
   );
 
+/** Lines of the file for some rows, so that a long report is written in parts. */
 export const csvRows = ({ columns }: ReportTable, rows: readonly ReportTableRow[], language: Language): Uint8Array =>
   Buffer.from(
     rows

@@ -1,4 +1,4 @@
-// Reports about printers and boxes: how often each stood still and for how long, and the alerts behind it.
+// Reports about printers and boxes: how often each was stopped and for how long, and the alerts behind it.
 import { type Alert, type AlertCause, alertCauses, type DeviceAlerts, noAlerts } from "../domain/alert.ts";
 import { defined } from "../domain/defined.ts";
 import { type Language, say } from "../words/index.ts";
@@ -84,6 +84,7 @@ interface AlertsTableParts extends TableParts {
   readonly upTo: number;
 }
 
+/** Table of alerts, each with its beginning, its end and its hours. One that is still open counts until now. */
 export function alertsTable(parts: AlertsTableParts): ReportTable {
   const { name, language, currency, period, missing = [], alerts, titleOf, timeOf, now, upTo } = parts;
   const hours = alerts.map(({ since, until = now }) => Math.max(0, until - since) / hourMs);

@@ -16,7 +16,7 @@ export const mediaTypes: Readonly<Record<ReportFormat, string>> = {
 };
 
 export interface ReportFileOrder {
-  /** With its first rows. */
+  /** The report with its first rows. */
   readonly table: ReportTable;
   readonly as: ReportFormat;
   readonly language: Language;
@@ -48,8 +48,11 @@ interface FileSources {
   readonly tell?: (part: number) => void;
 }
 
+/** Makes the file of a report in a worker thread, and answers all of its bytes. */
 export const reportFile = (order: ReportFileOrder, sources?: FileSources): Promise<Uint8Array> => whole(made(order, sources));
+/** Makes the PDF of a paper in a worker thread. */
 export const paperFile = (order: PaperOrder): Promise<Uint8Array> => whole(made(order));
+/** Makes the PDF of vouchers to cut in a worker thread. */
 export const voucherSheets = (order: VoucherSheetOrder): Promise<Uint8Array> => whole(made(order));
 
 async function whole(pieces: AsyncIterable<Uint8Array>): Promise<Uint8Array> {

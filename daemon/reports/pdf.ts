@@ -20,6 +20,7 @@ pdfmake.setLocalAccessPolicy((path) => path.startsWith(fonts));
 /** The font has no narrow no-break space. */
 export const drawn = (text: string): string => text.replaceAll("\u202f", "\u00a0");
 
+/** Lays a report out as a PDF, under the name of the site. */
 export async function pdfOf(table: ReportTable, language: Language, site: string): Promise<Uint8Array> {
   const line = (row: ReportTableRow, bold = false): Content[] =>
     cellsOf(language, table, row).map((text, i) => ({ text: drawn(text), bold, ...(i === 0 ? {} : { alignment: "right" as const }) }));

@@ -53,7 +53,7 @@ export interface ReportTableColumn {
 export interface ReportTableRow {
   /** Key by which its jobs are found; "": those without such a fact. */
   readonly key: string;
-  /** Sum of what stands in no line of its own: no list has exactly its jobs. */
+  /** Sum of what has no line of its own: no list has exactly its jobs. */
   readonly isRest?: true;
   readonly name: string;
   /** null: an empty cell. */
@@ -75,7 +75,7 @@ interface JobTableParts extends TableParts {
   readonly result: ReportResult;
   /** The same of the period before. */
   readonly before?: ReportResult;
-  /** Lines that stand in it without a job, too. */
+  /** Lines that are listed without a job, too. */
   readonly complete?: readonly ReportLine[];
   readonly paper: PaperFactors;
   readonly nameOf: (key: string) => string;
@@ -87,7 +87,7 @@ interface JobTableParts extends TableParts {
   readonly dayOf: (at: number) => number;
 }
 
-/** Most pages first. Jobs from before the facts were kept stand in a line of their own. */
+/** Makes the table of a report of jobs, most pages first. Jobs from before the facts were kept have a line of their own. */
 export function tableOf(parts: JobTableParts): ReportTable {
   const { definition, by, result, before, language, nameOf, keyOf = (key) => key } = parts;
   const lines = linesOf(parts);
@@ -134,7 +134,7 @@ function linesOf({ definition, result, before, complete = [] }: JobTableParts): 
   const last = new Map(complete.map((line) => [line.key, line.last]));
   const { fewerThan } = definition;
   if (fewerThan === undefined) return [...result.lines.filter(isShown), ...added.filter(({ key }) => !known.has(key))].toSorted(byPages);
-  // Printers that were removed are nobody's to decide on.
+  // Printers that were removed need no decision.
   return [...result.lines.filter(({ key }) => last.has(key)), ...added.filter(({ key }) => !known.has(key))]
     .filter((line) => pagesOf(line) < fewerThan)
     .map((line) => {

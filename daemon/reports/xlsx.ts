@@ -25,6 +25,7 @@ const parts: Readonly<Record<string, string>> = {
   "xl/styles.xml": `${head}<styleSheet xmlns="${main}"><fonts count="2"><font/><font><b/></font></fonts><fills count="1"><fill/></fills><borders count="1"><border/></borders><cellStyleXfs count="1"><xf/></cellStyleXfs><cellXfs count="7"><xf/><xf numFmtId="3" applyNumberFormat="1"/><xf numFmtId="10" applyNumberFormat="1"/><xf numFmtId="4" applyNumberFormat="1"/><xf fontId="1" applyFont="1"/><xf numFmtId="14" applyNumberFormat="1"/><xf numFmtId="22" applyNumberFormat="1"/></cellXfs></styleSheet>`,
 };
 
+/** Writes a whole report as an XLSX file, at once. */
 export function xlsxOf(table: ReportTable): Uint8Array {
   const file = new XlsxFile(table);
   return Buffer.concat([file.add(table.rows), file.end()]);
@@ -61,11 +62,11 @@ export class XlsxFile {
     return this.#taken();
   }
 
-  /** With the total and the notes. */
+  /** Ends the file with the total and the notes, and answers its last bytes. */
   end(): Uint8Array {
     const { total, notes } = this.#table;
     const before = this.add([total]);
-    // Beyond two empty rows, so that nobody adds them up.
+    // Notes come after two empty rows, so that they are not added up.
     this.#rows += 2;
     for (const note of notes) this.#write((number) => [inline(0, number, note, styles.text)]);
     this.#sheet.push(strToU8(`${this.#waiting}</sheetData></worksheet>`), true);
