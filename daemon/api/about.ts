@@ -39,7 +39,10 @@ const mostPackages = 2_000;
 /** Files read at once: a small box has other work. */
 const atOnce = 16;
 
-/** In the order of their names. Without tools: a box has none. The pages' are named where they were built; a box has them inside its pages. */
+/**
+ * Lists installed packages by name. Without tools: a box has none. Those of the pages are named where they were built; a box has them
+ * inside its pages.
+ */
 export async function installedPackages(from = packagesFolder): Promise<PackageView[]> {
   const directories = [...(await recorded(from)), ...(await recorded(join(from, "webui")))].slice(0, mostPackages);
   const found = new Map<string, PackageView>();

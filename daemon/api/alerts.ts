@@ -1,4 +1,4 @@
-// Watches this box's printers and the other boxes, and records in the ledger when one stands still, needs a supply or does not answer.
+// Watches this box's printers and the other boxes, and records in the ledger when one has stopped, needs a supply or does not answer.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { type Alert, type AlertDevice, type AlertFacts, alertsIn, isSameAlert } from "../domain/alert.ts";
@@ -23,7 +23,7 @@ const [aliveEveryMs, shortestOffMs] = [10 * 60_000, 15 * 60_000];
 
 interface SeenAlert {
   readonly facts: AlertFacts;
-  /** By a clock that nobody sets. */
+  /** First seen, by the monotonic clock, which cannot be set. */
   readonly from: number;
   /** ms since 1970, where that is known from elsewhere. */
   readonly since?: number;
@@ -38,6 +38,7 @@ interface DeviceState {
 
 const keyOf = ({ kind, name }: AlertDevice): string => `${kind} ${name}`;
 
+/** Remembers the alerts that this box sees, and reports their beginnings and ends to the state. */
 export class AlertWatch {
   readonly #deps: Deps;
   readonly #seen = new Map<string, SeenAlert[]>();
@@ -123,7 +124,7 @@ export class AlertWatch {
     return true;
   }
 
-  /** In their order. While the box is cut off they wait. */
+  /** Sends the waiting reports in their order. While the box is cut off they wait. */
   async #send(): Promise<void> {
     for (let next = this.#waiting[0]; next !== undefined; next = this.#waiting[0]) {
       try {
@@ -137,6 +138,7 @@ export class AlertWatch {
   }
 }
 
+/** Looks for alerts regularly. A file with this box's last sign of life shows at the start how long it was off. */
 export function watchAlerts(deps: Deps): { stop(): Promise<void> } {
   const { data, clock } = deps;
   const watch = new AlertWatch(deps);

@@ -1,4 +1,4 @@
-// Browsers: the cookies they show, the sessions and screens these stand for, and the proof that a page of this box sent the request.
+// Browsers: the cookies they show, the sessions and screens these belong to, and the proof that a page of this box sent the request.
 import { timingSafeEqual } from "node:crypto";
 import type { FastifyReply, FastifyRequest } from "fastify";
 import { signInMs } from "../domain/identity-provider.ts";
@@ -28,7 +28,7 @@ export interface Browser {
 /** Part of a request that identifies a browser, also as it opens a socket. */
 export type BrowserRequest = Pick<FastifyRequest, "headers" | "protocol" | "ip">;
 
-/** By this header a page of the box shows that it is one. */
+/** Header by which a page of the box shows that it is one. */
 export const pageHeader = "quoin-csrf";
 /** Longer than a token, shorter than what makes hashing it an attack. */
 const longestToken = 128;
@@ -52,7 +52,7 @@ export function whoShows(deps: Deps, request: BrowserRequest, who: RouteAudience
   return { kind: "person", user, session };
 }
 
-/** Says whether somebody with a role has yet to set up the second factor that the settings ask for. */
+/** Says whether a user with a role has yet to set up the second factor that the settings ask for. */
 export const needsSecondFactor = ({ secondFactors, asksSecondFactor }: Deps, { id, roles = [] }: User): boolean =>
   asksSecondFactor && roles.length > 0 && !secondFactors.isOn(id);
 
@@ -110,6 +110,7 @@ function cookieOf(request: BrowserRequest, cookie: Cookie): string | undefined {
   return undefined;
 }
 
+/** The browser behind a request: its address, origin and agent, and the means to read, set and delete its cookies. */
 export function browserOf(request: FastifyRequest, reply: FastifyReply): Browser {
   const set = (cookie: Cookie, value: string, seconds: number | undefined): void => {
     const flags = ["Path=/", "HttpOnly", "SameSite=Strict"];

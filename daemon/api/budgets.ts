@@ -1,4 +1,4 @@
-// Budgets of departments and activities, for the first page of whoever answers for them.
+// Budgets of departments and activities, for the first page of their managers.
 import { reachOf } from "../domain/permissions.ts";
 import type { User } from "../domain/user.ts";
 import type { budgetRoutes } from "./contract/budgets.ts";

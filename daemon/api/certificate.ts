@@ -44,6 +44,7 @@ function view({ certificates }: Deps, language: Language): CertificateView {
   } as CertificateView;
 }
 
+/** Sentence that says why an ACME order failed. */
 export const acmeSentence = (language: Language, { kind, detail }: AcmeProblem): string => say(language, `acme.failed.${kind}`, { detail });
 
 /** Refusals for values that a schema rejects without a sentence of its own. */

@@ -19,7 +19,7 @@ import { problemSentence } from "./sources.ts";
 import { unexplainedAnywhere } from "./unexplained.ts";
 import type { BoxStatus, Deps, DeviceCondition } from "./deps.ts";
 
-/** From here on an administrator has time to act before documents are refused. */
+/** Fill of the spool from which it is reported: an administrator has time to act before documents are refused. */
 const spoolFullPercent = 90;
 
 /** Levels of a full store. It usually stays far below, so that an administrator has weeks. */
@@ -42,6 +42,7 @@ interface FindingFacts {
   readonly command?: string;
 }
 
+/** Lists all findings in the reader's language: the urgent ones, then advice. */
 export async function findings(deps: Deps, status: BoxStatus, language: Language): Promise<FindingView[]> {
   const advice = viewed(deps, [...(await reviews(deps)), ...(await disk(deps)), ...(await beyondJobs(deps, language))], language);
   return [...urgentFindings(deps, status, language), ...advice];
@@ -115,7 +116,7 @@ function* approvals({ accounting, clock }: Deps): Iterable<FindingFacts> {
   if (n > 0) yield { level: "advice", code: "approvals-wait", facts: { n } };
 }
 
-/** Money in coin acceptors whose owner is not known, until somebody counts it. */
+/** Money in coin acceptors whose owner is not known, until a cashier counts it. */
 function* coins({ accounting }: Deps): Iterable<FindingFacts> {
   for (const { till, state } of accounting.ask({ name: "tills" }))
     if (state?.unclaimed?.length)
@@ -271,6 +272,7 @@ const deviceFacts = ({ name, problem, state, debianPackage = "" }: DeviceConditi
   package: debianPackage,
 });
 
+/** Sentence of the doctor about the condition of a device. */
 export const deviceSentence = (device: DeviceCondition, language: Language): string =>
   fill(language, `doctor.${deviceFinding(device)}` as Key, deviceFacts(device));
 
@@ -326,12 +328,12 @@ function* storage({ cluster }: Deps): Iterable<FindingFacts> {
   };
 }
 
-/** Nothing stands still by it until a period is due; a clock that was set is looked at before that. */
+/** Reports a clock that is not trusted. It holds nothing up until a period is due; one that was set is looked at before that. */
 function* clock({ clock: trust }: BoxStatus): Iterable<FindingFacts> {
   if (!trust.trusted) yield { level: trust.why === "unset" ? "advice" : "needs", code: `time-${trust.why}` };
 }
 
-/** On Debian, which the appliance is. */
+/** Command that installs a package on Debian, which the appliance is. */
 const install = (name: string): string => `apt install ${name}`;
 
 function* machine(status: BoxStatus): Iterable<FindingFacts> {

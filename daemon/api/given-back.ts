@@ -34,7 +34,7 @@ export const givenBackHandlers: Handlers<typeof givenBackRoutes> = {
   },
 
   "POST /api/v1/me/transfers": async ({ accounting }, { me, body, by, id }) => {
-    // Only the exact login: nobody's name is looked up here.
+    // Only the exact login: no user's name is looked up here.
     const to = accounting.ask({ name: "user-by-login", login: body.to });
     if (!to) return noSuchUser(body.to);
     const reason = `${me.login} → ${to.login}`;
@@ -102,7 +102,7 @@ const myView = ({ books }: Deps, { user: _user, decision, ...request }: RefundRe
   ...(decision ? { decision } : {}),
 });
 
-/** undefined: the request of somebody whom the caller may not see. */
+/** A request for a refund with its user. undefined: the caller may not see that user. */
 function requestView(deps: Deps, request: RefundRequest): RefundRequestView | undefined {
   const user = deps.accounting.ask({ name: "user", id: request.user });
   return user && { ...myView(deps, request), login: user.login, name: user.name };

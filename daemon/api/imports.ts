@@ -65,6 +65,7 @@ const choicesOf = ({ columns: fields, ...rest }: { readonly columns?: AccountCho
 const remarks = (language: Language, all: readonly AccountRemark[]) =>
   all.slice(0, mostShown).map(({ row, why, what }) => ({ row, why: say(language, `import.account.${why}`, { what }) }));
 
+/** Preview of an import for the API: its columns with examples, its counts, and the first refused rows. */
 export const previewOf = ({ columns, example, plan, credit }: Preview, language: Language): ImportPreview => ({
   columns: columns.map((column, i) => ({ ...column, example: example[i] ?? "" })),
   added: plan.added.length,
@@ -75,4 +76,5 @@ export const previewOf = ({ columns, example, plan, credit }: Preview, language:
   ...(credit ? { credit } : {}),
 });
 
+/** A refused row of a list, with its reason as a sentence. */
 export const told = (language: Language, { row, why, what }: RefusedRow) => ({ row, why: say(language, `import.why.${why}`, { what }) });

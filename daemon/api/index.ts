@@ -188,7 +188,7 @@ function addProbes(app: FastifyInstance, deps: Deps, admit: Authorize, languageF
   page("/api/openapi.json", "operator", undefined, "application/json", async () => JSON.stringify(openapi((await deps.status()).version)));
 }
 
-/** In a checkout whose pages are not built: what runs here, and the next commands. */
+/** Serves the first page of a checkout whose pages are not built: what runs here, and the next commands. */
 function addHome(app: FastifyInstance, deps: Deps, languageFor: LanguageOfRequest): void {
   app.get("/", async (request, reply) => {
     reply.headers({

@@ -14,6 +14,7 @@ export const jobFieldHandlers: Handlers<typeof jobFieldRoutes> = {
   },
 };
 
+/** An extra field of jobs as the API shows it. */
 export const fieldView = ({ name, title, required = false, choices }: JobField): JobFieldView => ({
   ...{ name, title, required },
   ...defined({ choices: choices && [...choices] }),

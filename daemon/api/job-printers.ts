@@ -77,6 +77,7 @@ function hindrance({ price, state, missing, otherwise }: JobPlace): number {
   return (standsStill(state) ? 4 : 0) + (missing === undefined ? 0 : 2) + (otherwise ? 1 : 0);
 }
 
+/** Says whether a printer in this state prints nothing now: it is stopped or unreachable. */
 export const standsStill = (state: string): boolean => state === "stopped" || state === "unreachable";
 
 /** Differences in the print, with the words of the screen beside that printer. */
@@ -88,6 +89,7 @@ function otherwise({ accounting }: Deps, job: Job, printer: PrinterName, languag
     : { otherwise: left.map((what) => say(language, `screen.leaves-out.${what}`, { printer: printerName({ accounting }, printer) })) };
 }
 
+/** State of one printer among the conditions; `unknown` where it has none. */
 export const stateOf = (conditions: readonly PrinterCondition[], printer: PrinterName): string =>
   conditions.find(({ name }) => name === printer)?.state ?? "unknown";
 

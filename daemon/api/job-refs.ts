@@ -10,7 +10,7 @@ import type { Deps } from "./deps.ts";
 /** `box`: as `boxOf` names it. */
 export type JobRef = { readonly id: JobId } | { readonly number: number; readonly box?: string };
 
-/** Neither waiting nor in the books: a slip of the keyboard. */
+/** Refusal for a job that neither waits nor is in the ledger: a slip of the keyboard. */
 export const unknownJob = (ref: JobRef): Refusal => refuse("no-such-thing", { kind: "job", name: nameOf(ref) });
 
 const nameOf = (ref: JobRef): string => ("id" in ref ? ref.id : [ref.number, ref.box].filter(Boolean).join("@"));
@@ -29,6 +29,7 @@ function labelOf({ id, name, removed }: BoxRecord, boxes: readonly BoxRecord[]):
   return isShared || name === "" ? endOf(id) : name;
 }
 
+/** Finds a job that has not ended, by its id or by its number at a box. */
 export function liveJob(deps: Deps, ref: JobRef): Job | undefined {
   const { accounting } = deps;
   if ("id" in ref) return accounting.ask({ name: "job", id: ref.id });
@@ -43,7 +44,7 @@ function countingBox({ accounting, box }: Deps, label: string | undefined): BoxI
   return boxes.find((each) => labelOf(each, boxes) === label)?.id;
 }
 
-/** In the books, the last first: several, where the box began to count anew. */
+/** Finds ended jobs of a number in the ledger, the last first: several, where the box began to count anew. */
 export function endedByNumber(deps: Deps, ref: JobRef): readonly JobRow[] {
   const box = "id" in ref ? undefined : countingBox(deps, ref.box);
   return "id" in ref || box === undefined ? [] : deps.books.jobsByNumber(box, ref.number);

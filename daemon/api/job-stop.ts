@@ -12,6 +12,7 @@ import type { StoppedView } from "./contract/shapes.ts";
 import type { Deps } from "./deps.ts";
 import { printerName } from "./job-printers.ts";
 
+/** Stops a job that is being printed, and answers what came out, what was charged, and a sentence about it. */
 export async function stopJob(deps: Deps, request: StopRequest, language: Language): Promise<StoppedView | Refusal> {
   // Outside the scope of who asks.
   if (!deps.accounting.ask({ name: "job", id: request.job })) return refuse("job-not-found");
@@ -124,11 +125,12 @@ export async function keepJob(deps: Deps, id: JobId, by: Actor): Promise<Job | R
   return kept && (!isUndone || !isRefusal(kept)) ? kept : waiting;
 }
 
+/** Deletes a job; one that is being printed is stopped first. */
 export async function deleteJob(deps: Deps, { reason, ...request }: Deletion, language: Language): Promise<StoppedView | Refusal> {
   const { job, by } = request;
   if (deps.stops.isPrinting(job)) {
     const stopped = await stopJob(deps, { job, by, delete: reason }, language);
-    // The job may have ended, or been held again, meanwhile.
+    // The job may have ended, or been held again, before the stop reached it.
     if (!isRefusal(stopped) || stopped.refused !== "job-not-printing") return stopped;
   }
   return deps.accounting.propose({ name: "cancel-job", ...request, reason });

@@ -149,6 +149,7 @@ function atSettler({ accounting }: Deps, { copy: _, ...job }: Job): Job {
   return settler ? { ...job, spoolBox: settler } : job;
 }
 
+/** Amount that was refunded of a reservation's charge, from the ledger. Empty: no refund. */
 export function givenBack({ books }: Deps, reservation: ReservationId | undefined): { givenBack?: number } {
   const refund = reservation && books.entry(rowId(refundOf(reservation), 0));
   return refund ? { givenBack: refund.row.legs[0]?.amount ?? 0 } : {};
@@ -190,7 +191,7 @@ function liveColumns(deps: Deps): ListSource<Job, JobColumn> {
   };
 }
 
-/** Out of the books, newest first: to sort all that was ever printed in another way is a report. */
+/** Lists ended jobs from the ledger, newest first: to sort all that was ever printed in another way is a report. */
 async function endedJobs(
   deps: Deps,
   { sort, search, after, limit, from, to, state, printer, printed, saved, ...query }: JobsQuery,
@@ -227,7 +228,7 @@ function withJob<A>(deps: Deps, ref: JobRef, act: (job: Job) => A): A | Refusal 
   return id && deps.books.endedJob(id) ? refuse("job-not-found") : unknownJob(ref);
 }
 
-/** With its price at `printer`, or at the cheapest of its queue. */
+/** A live job as the API shows it, with its price at `printer`, or at the cheapest of its queue. */
 export function jobView(deps: Deps, job: Job, language: Language, printer?: PrinterName): JobView {
   const held = isHeld(job);
   const at = printer === undefined ? {} : { printer };
@@ -265,7 +266,7 @@ function counted({ document, ticket }: Job): Pick<JobView, "impressions" | "impr
   return { impressions: impressionsInCopy(facts, ticket) * copies, impressionsColor: colored * copies };
 }
 
-/** Before the books have it. */
+/** A job that has just ended, before the ledger has it. */
 const justEndedView = (deps: Deps, { job, review, ...how }: EndedJob): JobView => ({
   ...{ ...described(deps, job), held: false, ...how },
   ...toReview(deps, job.id, job.reservation, review),
@@ -274,6 +275,7 @@ const justEndedView = (deps: Deps, { job, review, ...how }: EndedJob): JobView =
 const toReview = ({ books }: Deps, job: JobId, reservation?: ReservationId, review?: string): Pick<JobView, "review"> =>
   review === undefined || books.isLookedAt(job, reservation) ? {} : { review };
 
+/** An ended job as the API shows it, from its row in the ledger. */
 export const endedView = (deps: Deps, { job, ended, at, queue, title, named, strength, ...row }: JobRow): JobView => ({
   id: job,
   number: row.number,

@@ -120,6 +120,7 @@ const quotaView = (deps: Deps, { owner, limits, sheets, span, version = 1 }: Quo
   ...{ sheets: sheets ?? false, span, version },
 });
 
+/** Rests of quotas as the API shows them, with the names of their owners and of the boxes that hold a part. */
 export const linesOf = (deps: Deps, lines: readonly QuotaLine[]): QuotaLineView[] =>
   lines.map(({ owner, aside, ...line }) => ({
     ...shownOwner(deps, owner),

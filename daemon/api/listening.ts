@@ -35,7 +35,7 @@ export function lateServer(build: () => FastifyInstance): Server {
 
 /** Creates the server that answers over TLS what `web` answers without it. It has no routes, only fastify's way to listen and to close. */
 export function serverOverTls(web: FastifyInstance, { follow, ...tls }: Tls): FastifyInstance {
-  // Called once for each address that a name such as `localhost` stands for.
+  // Called once for each address that a name such as `localhost` resolves to.
   const serverFactory = (): Server => {
     const server = createSafeServer({ ...tls, ...times }, (request, response) => web.routing(request, response));
     follow?.(server);
@@ -45,6 +45,7 @@ export function serverOverTls(web: FastifyInstance, { follow, ...tls }: Tls): Fa
   return fastify(options);
 }
 
+/** Listens, and answers the address of the pages. Throws Fault config-invalid where it cannot. */
 export async function listen(app: FastifyInstance, { host, port }: WebAddress): Promise<string> {
   const heard = await app.listen({ host, port }).catch((cause: unknown) => {
     throw new Fault("config-invalid", `cannot listen on ${host}:${port}`, { retry: "never", cause });

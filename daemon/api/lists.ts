@@ -9,7 +9,7 @@ export interface ListQuery<C extends string> {
   readonly limit: number;
 }
 
-/** End of a page: its value in the sorted column, and its id. It stays valid when rows come and go meanwhile. */
+/** End of a page: its value in the sorted column, and its id. It stays valid when rows come and go between two pages. */
 interface PageEnd {
   readonly at: string | number;
   readonly id: string;
@@ -36,6 +36,7 @@ export function asked<C extends string>({ sort, search = "", after, limit }: Lis
   };
 }
 
+/** Cursor for the next page: the sort and the end of this page, in base64url. */
 export const cursorOf = (sort: string, { at, id }: PageEnd): string => Buffer.from(JSON.stringify([sort, at, id])).toString("base64url");
 
 function placeIn(cursor: string, sort: string): PageEnd | Refusal {

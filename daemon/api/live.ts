@@ -40,7 +40,7 @@ export function addLive(app: FastifyInstance, deps: Deps, admit: (request: Incom
   const server = new WebSocketServer({ noServer: true, maxPayload, perMessageDeflate: false });
   const connections = new Set<Connection>();
   const waiting = new Set<Connection>();
-  /** Told of rows that the books may have only a moment later, up to this revision: statements are read from those. */
+  /** Connections that were told of rows which the ledger may have only a moment later, up to this revision: statements are read from it. */
   const ahead = new Map<Connection, number>();
   let stopTelling: (() => void) | undefined;
   let closing = false;

@@ -17,11 +17,13 @@ import { publicOrigin } from "./public-origin.ts";
 /** A mail leaves within ten seconds of its cause: it is seen, seen again after a moment, and claimed. */
 const [claimEveryMs, lookEveryMs, settleMs] = [2_000, 30_000, 4_000];
 
-/** Steps of setting up a box: whoever does it reads them on the first page. */
+/** Says whether a finding is a step of setting up a box: the administrator reads those on the first page. */
 const isSetUp = (code: string): boolean => /^(no-|price-missing|queue-|printer-(never-asked|uncalibrated)|codes-|settings-)/.test(code);
 
+/** Starts the task that regularly sends waiting mails and push messages. */
 export const sendMailOrders = (deps: Deps): ScheduledTask => every(claimEveryMs, "mail orders", () => sendOrdered(deps), deps);
 
+/** Claims the waiting orders and sends those that this box got. Without a mail server it claims push messages only. */
 export async function sendOrdered(deps: Deps, send = senderWith(deps)): Promise<void> {
   const { accounting, mailer, log } = deps;
   const now = deps.clock.now();

@@ -19,7 +19,7 @@ import { printersForJob } from "./job-printers.ts";
 import { scannerOf, takeMailedScans } from "./mail-scans.ts";
 import { publicOrigin } from "./public-origin.ts";
 
-/** Attachments of one mail: more is a mistake, and would fill somebody's list. */
+/** Attachments of one mail: more is a mistake, and would fill a user's list. */
 const mostDocuments = 20;
 const fetchEveryMs = 30_000;
 /** Time for counting pages before the answer goes without a price. */
@@ -55,7 +55,7 @@ export async function printMail(deps: Deps, raw: Buffer, origin: MailOrigin | un
   const strength = proof === "proven" ? "proven" : "named";
   const taken = user && !user.closed ? await take(deps, mail, { user, strength, address: origin?.address ?? "" }) : [];
   await deps.accounting.propose({ name: "claim-received-mail", by, mail: mail.id, isOver: true });
-  // An answer to a forged address would reach somebody who sent nothing.
+  // An answer to a forged address would reach a person who sent nothing.
   if (user || strength === "proven")
     void answer(deps, mail, { user, strength, taken }).catch((error: unknown) => deps.log.error("a mail was not answered", { error }));
   return "done";

@@ -6,6 +6,7 @@ import type { Deps } from "./deps.ts";
 
 const peopleAtOnce = 500;
 
+/** Language of a mail to a user: their own, else the box's. */
 export const languageFor = ({ language }: Pick<Deps, "language">, user: User | undefined): Language =>
   user?.language === undefined ? language : languageOf(user.language);
 

@@ -72,7 +72,7 @@ export const myHandlers: Handlers<typeof myRoutes> = {
   },
 };
 
-/** Directory that knows the password of somebody who has none here. */
+/** Directory that knows the password of a user who has none here. */
 const directoryOf = ({ accounting }: Deps, { password, sources = [] }: User): Source | undefined =>
   password !== undefined
     ? undefined

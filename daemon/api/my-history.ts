@@ -62,6 +62,7 @@ function chargeOf({ books }: Deps, reservation: ReservationId | undefined): Pick
   return { lines: viewed(charge?.lines), ...(charge && isPaid ? { receipt: charge.id } : {}) };
 }
 
+/** Copies the lines of a price for an answer; an empty list where there are none. */
 export const viewed = (lines: readonly PriceLine[] = []): PriceLine[] => [...lines];
 
 /** The first moment of a period, ms since 1970: days and months begin as the box's own zone has them. */

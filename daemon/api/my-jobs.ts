@@ -100,7 +100,7 @@ export const myJobHandlers: Handlers<typeof myJobRoutes> = {
 
   "POST /api/v1/me/jobs/{job}/release": async (deps, { me, params, body, by, id, browser }) => {
     if (!isNear(deps, browser.address, body)) return refuse("not-at-printer", { name: printerName(deps, body.printer) });
-    // The key of a request still finds a job that ended meanwhile; only those of others are unknown here.
+    // The key of a request still finds a job that has ended since; only those of others are unknown here.
     const live = liveJob(deps, params.job);
     const over = live ? undefined : jobId(deps, params.job);
     const job = live ?? (over && deps.accounting.ask({ name: "ended-job", id: over })?.job);
@@ -159,6 +159,7 @@ function withMine<A>(deps: Deps, me: User, ref: JobRef, act: (job: Job) => A): A
   return job?.sender.user === me.id ? act(job) : unknownJob(ref);
 }
 
+/** A job as its owner sees it in the portal: its options and, while it is held, its printers with their prices. */
 export function myJobView(deps: Deps, job: Job, language: Language, conditions: readonly PrinterCondition[]): MyJobView {
   const facts = job.document?.facts;
   const lock = deps.locks.of(job);

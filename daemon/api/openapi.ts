@@ -111,7 +111,7 @@ function parameters(shape: z.ZodObject | undefined, place: "path" | "query", com
   }));
 }
 
-/** Shapes with an id stand once among the components and are referred to. */
+/** Writes a shape as JSON Schema. Shapes with an id appear once among the components and are referred to. */
 function schemaOf(shape: z.ZodType, io: "input" | "output", components: Components): Schema {
   const {
     $schema: _version,
@@ -152,7 +152,7 @@ const problemSchema: Schema = {
   },
 };
 
-/** By status. A handler may say no with any other code, too. */
+/** Responses of a route's refusals, by status. A handler may say no with any other code, too. */
 function refusedBefore(route: Route, changes: boolean): Record<string, Response> {
   const byStatus = Map.groupBy(codesBefore(route, changes), (code) =>
     code in doorStatus ? doorStatus[code as AccessProblemCode] : httpStatus(code as RefusalCode),
@@ -206,7 +206,7 @@ function securityOf(who: RouteAudience, isRead: boolean): Operation["security"] 
   const shown = (...schemes: Scheme[]): Operation["security"] =>
     schemes.map((scheme) => ({ [scheme]: [] as const, ...(isRead ? {} : { page: [] as const }) }));
   switch (who) {
-    // The box's own socket asks for nothing: whoever can open it is its owner.
+    // The box's own socket asks for nothing: a user who can open it is its owner.
     case "anyone":
     case "owner":
       return [];

@@ -10,9 +10,10 @@ import { addBuiltFiles } from "./built-files.ts";
 /** Folder in which `npm run build` leaves them; beside the daemon on a box as in a checkout. */
 const built = join(import.meta.dirname, "../../webui/dist");
 
+/** Says whether the pages were built; a fresh checkout has none. */
 export const pagesAreBuilt = (): boolean => existsSync(join(built, "portal/index.html"));
 
-/** Address → face. What stands below an address is the page's own to read. */
+/** Built page of each address. The path below an address is the page's own to read. */
 const faces = {
   "/": "portal",
   "/my": "portal",
@@ -35,7 +36,10 @@ const loose = [
   })),
 ] as const;
 
-/** Nothing from elsewhere, no script in a page. Styles stand in attributes: the component library sets sizes there. */
+/**
+ * Content security policy: nothing from elsewhere, no script in a page. Styles may be in attributes: the component library sets sizes
+ * there.
+ */
 const policy = [
   "default-src 'none'",
   "script-src 'self'",
@@ -56,13 +60,14 @@ const showPage = (reply: FastifyReply, page: Buffer): FastifyReply =>
 /** Page to which a box without an administrator leads everybody. */
 export const firstSteps = "/admin";
 
-/** A box that nobody runs yet, by its console or by commands. */
+/** Says whether a box is not set up yet, by its console or by commands: it is unclaimed and has no users. */
 export const isNew = ({ setup, accounting }: Pick<Deps, "setup" | "accounting">): boolean =>
   setup.isOpen() && accounting.ask({ name: "user-count" }) === 0;
 
 /** Pages that a new box shows beside its first steps: how to trust its certificate. */
 const shownBefore: ReadonlySet<string> = new Set([firstSteps, "/trust"]);
 
+/** Adds the routes of the pages, their files and the manual. A new box leads from most pages to its first steps. */
 export function addPages(app: FastifyInstance, isNew: () => boolean): void {
   addBuiltFiles(app, "/pages/assets/", join(built, "assets"), { isKept: true });
   for (const [address, face] of Object.entries(faces)) {

@@ -173,7 +173,7 @@ function misfit({ fields }: PaymentProvider, account: Account, typed: Account, i
   if (unknown !== undefined) return refuse("bad-input", { field: unknown, detail: "unknown" });
   for (const { name, pattern, optional, secret } of fields) {
     const value = account[name];
-    // A box that does not vote cannot see a secret that is there.
+    // An observer cannot see a secret that is there.
     if (value === undefined && !optional && !(secret && isKept)) return refuse("bad-input", { field: name, detail: "missing" });
     if (value !== undefined && !pattern.test(value)) return refuse("bad-input", { field: name, detail: "characters" });
     if (name === "address" && value !== undefined && !isSafeAddress(value)) return refuse("bad-input", { field: name, detail: "https" });

@@ -19,7 +19,7 @@ export const privacyHandlers: Handlers<typeof privacyRoutes> = {
 
   "GET /api/v1/users/{login}/data": (deps, { params, language }) => withFormer(deps, params.login, (user) => fileOf(deps, user, language)),
 
-  // By the exact login or id: what cannot be undone must not hit a guessed person.
+  // Takes only the exact login or id: what cannot be undone must not hit a guessed person.
   "DELETE /api/v1/users/{login}/data": (deps, { params, by }) =>
     withFormer(deps, params.login, (user) => {
       const typed = params.login.normalize("NFC").toLowerCase();

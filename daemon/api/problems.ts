@@ -38,11 +38,13 @@ export interface FieldsRefusal extends Refusal {
   readonly errors: NonNullable<Problem["errors"]>;
 }
 
+/** Makes a refusal of bad input that lists several fields; the first gives its sentence. */
 export const refuseFields = (errors: FieldsRefusal["errors"]): FieldsRefusal => ({
   ...refuse("bad-input", { field: errors[0]?.field ?? "", detail: errors[0]?.detail ?? "" }),
   errors,
 });
 
+/** Problem document of a refusal, with its HTTP status and its sentence in the reader's language. */
 export const refusalProblem = (language: Language, refusal: Refusal, { currency, zone }: Site): Problem => ({
   type: `urn:quoin:refusal:${refusal.refused}`,
   title: refusal.refused,
@@ -68,6 +70,7 @@ export function faultProblem(language: Language, error: unknown): Problem {
   };
 }
 
+/** Problem document of input that does not fit its schema, with a sentence for each field. */
 export function invalidProblem(language: Language, error: z.ZodError, site: Site): Problem {
   const [first = refuse("bad-input"), ...others] = error.issues.map(misfit);
   const errors = [first, ...others].map((refusal) => ({

@@ -31,6 +31,7 @@ export type PushSender = (endpoint: string, headers: Readonly<Record<string, str
 /** A message that a device did not get within an hour is on the page. */
 const livesS = 3_600;
 
+/** Makes the sender that posts push messages, through the proxy of the settings. It answers the HTTP status. */
 export const senderWith = ({ clock, settings }: Pick<Deps, "clock" | "settings">): PushSender => {
   const http = httpClient({ clock, proxy: () => settings.config.network.proxy });
   return async (endpoint, headers, body) => (await http(endpoint, { method: "POST", headers, body })).status;

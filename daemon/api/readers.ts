@@ -77,7 +77,7 @@ const viewed = ({ name, form }: ReaderProfile, language: Language): ReaderProfil
   sentence: cardFormText(language, form),
 });
 
-/** A card is known by the number that was typed, else by being somebody's. */
+/** A card is known by the number that was typed, else by belonging to a user. */
 function meant({ accounting, secrets }: Deps, typed: string | undefined): (number: string) => boolean {
   if (typed === undefined) return (number) => accounting.ask({ name: "user-by-card", indexes: secrets.cardIndexes(number) }) !== undefined;
   const index = secrets.cardIndex(typed);

@@ -1,4 +1,4 @@
-// Makes files of reports in the background, and keeps them for a day for whoever asked.
+// Makes files of reports in the background, and keeps them for a day for the user who asked.
 import { isRefusal, refuse } from "../domain/refusal.ts";
 import { mediaTypes, reportFile } from "../reports/files.ts";
 import { uuidv7 } from "../runtime/random.ts";

@@ -53,6 +53,7 @@ const viewOf = ({ id, report, span, as, to, roles: wanted = [], heads = false, s
 /** Mails reports whose period has ended: one box of a cluster does, whichever comes first. */
 export const mailReports = (deps: Deps): ScheduledTask => every(lookEveryMs, "mail reports", () => mailDue(deps), deps);
 
+/** Mails the reports whose period is over and that this box can claim. Needs a mail server, and a clock that has not jumped. */
 export async function mailDue(deps: Deps): Promise<void> {
   const { accounting, mailer, clock, box, time, log } = deps;
   const trust = time.trust();
@@ -62,7 +63,7 @@ export async function mailDue(deps: Deps): Promise<void> {
     const first = lastEnded(mail.span, clock.now(), mail.zone);
     if (!isToSend(mail, first, clock.now())) continue;
     try {
-      // Made before it is claimed: a box that ends meanwhile leaves it to the others.
+      // Made before it is claimed: a box that ends while making it leaves it to the others.
       const { mails, upTo } = await mailsOf(deps, mail, { first, isOnce: true, after: mail.sending ? mail.sending.after : mail.upTo });
       const claim = { name: "claim-report-mail", by: { kind: "box", name: box }, mail: mail.id, first } as const;
       const claimed = await accounting.propose({ ...claim, ...defined({ upTo }) });

@@ -32,7 +32,7 @@ import { ofJob, statementRows } from "./ledger.ts";
 import { siteName } from "./site-name.ts";
 import { withFormer } from "./users.ts";
 
-/** Lines of a PDF: more take minutes to lay out, and nobody reads them on paper. */
+/** Most lines of a PDF: more take minutes to lay out, and are not read on paper. */
 export const mostPdfRows = 2_000;
 /** Movements in a statement: forty a day for a year. */
 const mostEntries = 15_000;
@@ -126,8 +126,10 @@ interface LongReport {
   readonly more?: MoreRows;
 }
 
+/** Number of lines of a whole report: those in the table, and those that were left out. */
 export const rowsOf = ({ rows, left = 0 }: ReportTable): number => rows.length + left;
 
+/** Makes a report for a file: its first rows, and the others in parts that all end at the same row of the ledger. */
 export async function longReport(
   deps: Deps,
   name: ReportName,
@@ -141,7 +143,7 @@ export async function longReport(
   const { left } = table;
   if (!isCut || left === undefined) return { table };
   const page = { ...query, limit: rowsAtOnce, upTo: table.upTo };
-  // After the lines stand the sum of the others, which a file lists, and what belongs to no line.
+  // After the lines come the sum of the others, which a file lists, and what belongs to no line.
   const last = table.rows.slice(rowsAtOnce + 1);
   async function* more(): AsyncGenerator<readonly ReportTableRow[]> {
     for (let skip = rowsAtOnce; skip < rowsAtOnce + (left ?? 0); skip += rowsAtOnce) {
@@ -195,7 +197,7 @@ async function jobTable(
   if (asked !== undefined && asked !== usual.by && !usual.byAny) return refuse("bad-input", { field: "by" });
   const by = asked ?? usual.by;
   const definition = below === undefined || usual.fewerThan === undefined ? usual : { ...usual, fewerThan: below };
-  // Lines that are compared, or that stand there without a job, are chosen when all are known.
+  // Lines that are compared, or that are listed without a job, are chosen when all are known.
   const isCut = isPaged(parts.name);
   const most = Math.min(limit, definition.most ?? limit);
   const result = await deps.books.report({
@@ -244,7 +246,7 @@ function statementOf(deps: Deps, parts: TableParts, user: User): ReportTable | R
   return statementTable({ ...parts, person, dayOf: dayIn(deps), upTo: 0 }, lines);
 }
 
-/** Names as people know them: those of today. Somebody who was erased has none. */
+/** Names as people know them: those of today. A user who was erased has none. */
 function namesOf({ accounting }: Deps, by: ReportKey, language: Language): (key: string) => string {
   if (by === "user")
     return (id) => {

@@ -1,4 +1,4 @@
-// Mails of print rules: somebody is told of each print that a rule names. The box that prints it sends them, once.
+// Mails of print rules: the address in a rule is told of each print that the rule matches. The box that prints it sends them, once.
 import type { Job } from "../domain/job.ts";
 import type { Reservation } from "../domain/reservation.ts";
 import type { Rule } from "../domain/rule.ts";

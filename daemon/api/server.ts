@@ -176,7 +176,7 @@ const bodyTimeoutMs = 30_000;
 const longestParam = 256;
 /** UUIDs, ULIDs and hashes all fit. */
 const idempotencyKey = /^[\x21-\x7e]{8,128}$/;
-/** A line of the books is some 500 bytes: chunks of this size keep a dump from being a system call a row. */
+/** A line of the ledger is some 500 bytes: chunks of this size keep a dump from being a system call a row. */
 const chunkBytes = 32 * 1024;
 
 /** A phone on a slow network sends a document for as long as it likes, but not in silence. */
@@ -192,6 +192,7 @@ const noCompiler = (): never => {
 };
 const schemaController = { compilersFactory: { buildValidator: () => noCompiler, buildSerializer: () => noCompiler } };
 
+/** Builds the fastify instance with the routes of the contract. Errors and unknown routes are answered as problem documents. */
 export function buildServer(deps: Deps, admit: Authorize, languageOf: LanguageOfRequest): FastifyInstance {
   const app = fastify({
     logger: false,
@@ -362,6 +363,7 @@ function accepted(
 /** Styles of its own, and nothing else. */
 const stillPage = "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'";
 
+/** Sends a problem document with its status. */
 export const tell = (reply: FastifyReply, problem: Problem): FastifyReply =>
   reply.code(problem.status).type(problemType).send(JSON.stringify(problem));
 

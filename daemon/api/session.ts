@@ -107,7 +107,7 @@ export const asksProof = ({ proofs }: Deps, session: BrowserSession | undefined,
     ? refuse("proof-needed", { most: mostWithoutProof })
     : undefined;
 
-/** undefined: somebody proved lately who sits at the page, or the act comes from a program. */
+/** Asks for a new proof of who sits at the page. undefined: the user gave one lately, or the act comes from a program. */
 export const asksRecentProof = ({ proofs }: Deps, session: BrowserSession | undefined): Refusal | undefined =>
   session && !proofs.isRecent(session) ? refuse("proof-needed") : undefined;
 
@@ -117,6 +117,7 @@ export async function endSessions(deps: Deps, user: User, by: Actor, except?: st
     if (id !== except) await deps.accounting.propose({ name: "end-session", by, hash: id });
 }
 
+/** A session as its page sees it. A user who lacks a required second factor has no roles and no permissions in it. */
 export const sessionView = (deps: Deps, user: User, session: string): SessionView => {
   const { login, name, language } = user;
   // A user who comes from a request has lost the roles that lack their second factor.

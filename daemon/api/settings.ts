@@ -55,7 +55,7 @@ const observes = ({ accounting, box }: Deps): boolean => accounting.ask({ name: 
 /** Notifications are the same at all boxes: the ledger holds them. */
 const isShared = (name: string): boolean => name.startsWith("messages.");
 
-/** A shared setting as it is in force, which another box may have set; one that does not vote cannot change it. */
+/** A shared setting as it is in force, which another box may have set; an observer cannot change it. */
 function inForce(deps: Deps, state: SettingState): SettingState {
   const notices = isShared(state.name) ? deps.accounting.ask({ name: "notices" }) : undefined;
   if (!notices) return state;
@@ -66,6 +66,7 @@ function inForce(deps: Deps, state: SettingState): SettingState {
   return text === state.text || state.source === "file" ? { ...state, text } : { ...state, text, source: "box" };
 }
 
+/** A setting as the API shows it: its texts in the reader's language, its value, its default, and where the value comes from. */
 export function settingView(state: SettingState, language: Language): SettingView {
   const { name, entry, standard, text, secret, source, where, waits, changed } = state;
   return {

@@ -187,7 +187,7 @@ async function takeAnswer(deps: Deps, request: ServiceRequest, reply: FastifyRep
   return back(reply, purpose, service, isRefusal(outcome) ? outcome : { proof });
 }
 
-/** Leads to the page that asked. Behind the # stands what it has to do: sign in, or say why not. */
+/** Leads to the page that asked. The fragment says what it has to do: sign in, or say why not. */
 function back(reply: FastifyReply, purpose: SignInPurpose, service: string, outcome: Refusal | { readonly proof: string }): FastifyReply {
   const page = purpose === "trial" ? `/admin/sign-in?trial=${encodeURIComponent(service)}` : purpose === "admin" ? "/admin" : "/";
   return reply.redirect(`${page}#sign-in=${isRefusal(outcome) ? outcome.refused : `done&proof=${outcome.proof}`}`, 303);

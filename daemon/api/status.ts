@@ -20,6 +20,7 @@ export const boxHandlers: Handlers<typeof boxRoutes> = {
   },
 };
 
+/** Status of the box as the API shows it, with the counts of jobs and users. */
 export function statusView(deps: Deps, status: BoxStatus): StatusView {
   const { ready: _ready, sandbox: _sandbox, damagedKeys: _keys, unreadable: _unreadable, engines, devices, printers, ...box } = status;
   return {
@@ -39,6 +40,7 @@ export function statusView(deps: Deps, status: BoxStatus): StatusView {
   };
 }
 
+/** Counts the jobs that are held, unclaimed or printing, and the orders that wait for the print room. */
 export function jobCounts(deps: Deps): StatusView["jobs"] {
   const waiting = deps.accounting.ask({ name: "orders" }).filter(({ state }) => state === "asked" || state === "accepted");
   const counts = { held: 0, unclaimed: 0, printing: 0, orders: waiting.length };

@@ -247,9 +247,10 @@ function lineView(row: MoneyRow | TillRow): TillLineView[] {
 /** Delay of a closing at most, where no cashier comes after midnight. */
 const lookEveryMs = 10 * 60_000;
 
-/** Closes days, months and years of this box's tills that nobody uses. */
+/** Starts the task that closes days, months and years of this box's tills while they are not used. */
 export const closeTills = (deps: Deps): ScheduledTask => every(lookEveryMs, "close tills", () => closeDue(deps), deps);
 
+/** Closes the ended periods of this box's tills, unless its clock has jumped. */
 export async function closeDue({ accounting, box, clock, time }: Deps): Promise<void> {
   const trust = time.trust();
   if (!trust.trusted && trust.byMs !== undefined) return;
@@ -258,7 +259,7 @@ export async function closeDue({ accounting, box, clock, time }: Deps): Promise<
       await accounting.propose({ name: "close-till-periods", by: { kind: "box", name: box }, till: till.name });
 }
 
-/** Finds somebody without an account by the code of their documents. Codes of users tell nothing here. */
+/** Finds a visitor without an account by the code of their documents. Codes of users tell nothing here. */
 function visitOf({ accounting, secrets }: Deps, typed: string): User | undefined {
   const user = accounting.ask({ name: "user-by-code", indexes: [secrets.codeIndex(typed)] });
   return user?.visit === undefined ? undefined : user;

@@ -110,7 +110,7 @@ const others = (user: User, { kind, name }: Actor): Pick<TimelineEntry, "by"> =>
 function endedEntry(deps: Deps, user: User, row: JobRow, language: Language): TimelineEntry {
   const { id, at, job, title, printer, service, impressions, expected, charged, reservation, reason, review } = row;
   const state = endOfJob(row);
-  // Names the person who printed it for its owner, where nobody stopped it.
+  // Names the person who printed it for its owner, unless it was stopped.
   const releaser = row.by.kind === "user" ? row.by : undefined;
   const by = state === "deleted" ? row.by : (stopperOf(row) ?? releaser);
   const isOver = impressions > 0;

@@ -12,6 +12,7 @@ const files: readonly { readonly name: string; readonly type: string; readonly o
   { name: "quoin.mobileconfig", type: "application/x-apple-aspen-config", of: ({ profile }) => profile },
 ];
 
+/** Adds the routes for the certificate of the box's authority, and for the challenges of ACME. */
 export function addTrust(app: FastifyInstance, { certificates }: Deps): void {
   for (const { name, type, of } of files) {
     app.get(`/trust/${name}`, async (_request, reply) => {
@@ -33,6 +34,7 @@ export function addTrust(app: FastifyInstance, { certificates }: Deps): void {
  */
 const strictly = "max-age=2592000";
 
+/** Adds Strict-Transport-Security to HTTPS answers on the usual port, for host names that the certificate vouches for. */
 export function addStrictness(app: FastifyInstance, { certificates }: Deps): void {
   app.addHook("onRequest", async (request, reply) => {
     const host = request.headers.host ?? "";

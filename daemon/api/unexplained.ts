@@ -10,7 +10,7 @@ export interface UnexplainedDay {
   /** Day at the site, such as `2026-12-20`. */
   readonly day: string;
   readonly pages: number;
-  /** At least: what its price list takes for one side of A4, in colour where the printer counts that. */
+  /** Least value of the pages: what its price list takes for one side of A4, in colour where the printer counts that. */
   readonly amount: Money;
 }
 

@@ -153,6 +153,7 @@ export const cardOf = (deps: Deps, number: string): { index: string; ends: strin
   ends: number.slice(-2).toUpperCase(),
 });
 
+/** Refusal for a login that no user has. */
 export const noSuchUser = (login: string): Refusal => refuse("no-such-thing", { kind: "user", name: login });
 
 /** The person of that name, or the refusal that says there is none. */
@@ -216,6 +217,7 @@ function profileView({ accounting }: Deps, user: User): Partial<UserView> {
   };
 }
 
+/** A user as the API shows them, with their credit. Of secrets it says only whether they are set. */
 export function userView(deps: Deps, user: User): UserView {
   const userCredit = deps.accounting.ask({ name: "user-credit", user: user.id });
   return {

@@ -29,7 +29,7 @@ export const visitHandlers: Handlers<typeof visitRoutes> = {
   "POST /api/v1/me/visit/voucher": async ({ accounting, secrets, clock, zone, language }, { me, by, id }) => {
     const [month] = dateAt(clock.now(), zone).split(/-\d\d$/);
     const batch = { id: `visits-${month}`, title: say(language, "visit.left.batch", { month: month ?? "" }) };
-    // Asked again under the same key it is the same code.
+    // A repeated request under the same key gets the same code.
     const code = restCode(secrets, id);
     const given = await accounting.propose({ name: "give-voucher", by, id, user: me.id, batch, voucher: voucherIndex(secrets, code) });
     return isRefusal(given) ? given : { code: shownCode(code), amount: given.amount };

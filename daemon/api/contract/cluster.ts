@@ -52,7 +52,7 @@ const clusterView = z
   .object({
     /** alone: this box is in no cluster. */
     role: z.enum(["alone", "voter", "observer"]),
-    /** This box hears those that decide. */
+    /** This box hears the voters. */
     linked: z.boolean(),
     cutOffSince: time.exactOptional(),
     /** Feature level that every box has: raised some minutes after the last one is upgraded. */

@@ -311,7 +311,7 @@ const anyRow = {
   required: ["id", "at", "kind"],
 };
 
-/** By the name under which they stand in the description. */
+/** The shapes, by their names in the description. */
 export const described = {
   Row: z.union([moneyRow, tillRow, jobRow, auditRow, attemptRow, alertRow]).meta(anyRow),
   KioskScreen: z.union([...plainScreens, countdown]),

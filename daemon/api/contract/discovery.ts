@@ -26,7 +26,7 @@ const usbId = z.string().regex(/^[0-9a-f]{4}$/);
 
 const deviceKind = z.enum(["reader", "keypad", "display", "cash", "card-terminal", "vending", "dispenser"]);
 
-/** By its USB ids; its serial number, where it has one. */
+/** A device that is plugged in, known by its USB ids, and by its serial number where it has one. */
 export const pluggedIn = z
   .object({
     driver: z.string().min(1).max(64),

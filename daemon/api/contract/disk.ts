@@ -8,7 +8,7 @@ const diskView = z
   .object({
     /** Place of its key: `disk` protects nothing. Absent: this machine's own system looks after its disks. */
     key: z.enum(["tpm", "stick", "disk"]).exactOptional(),
-    /** Opens the disk in any computer. Absent: somebody has written it down. */
+    /** Opens the disk in any computer. Absent: it was written down. */
     recoveryKey: z.string().exactOptional(),
   })
   .meta({ id: "Disk" });

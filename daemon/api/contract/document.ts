@@ -35,13 +35,13 @@ export interface Parameter {
   readonly description?: string;
 }
 
-/** By media type. */
+/** Schemas of a body, by media type. */
 export type Content = Readonly<Record<string, { readonly schema: Schema }>>;
 
 export interface Response {
   readonly description: string;
   readonly content: Content;
-  /** With which `code` of a problem this status comes. */
+  /** Values of a problem's `code` that come with this status. */
   readonly "x-quoin-codes"?: readonly string[];
 }
 
@@ -69,7 +69,7 @@ export interface ApiDocument {
   readonly openapi: "3.1.0";
   readonly info: { readonly title: string; readonly version: string; readonly description: string };
   readonly servers: readonly { readonly url: string }[];
-  /** In the order people read them. */
+  /** Subjects, in the order people read them. */
   readonly tags: readonly { readonly name: Subject; readonly description: string }[];
   readonly paths: Readonly<Record<string, Readonly<Partial<Record<Method, Operation>>>>>;
   readonly components: {

@@ -7,7 +7,7 @@ import { userView } from "./users.ts";
 export const guestView = z
   .object({
     user: userView,
-    /** Opens the guest's page as a password, and stands for a card at printers. Told this once. */
+    /** Opens the guest's page as a password, and replaces a card at printers. Told this once. */
     code: z.string(),
     /** Address of the page where guests sign in. */
     page: z.string(),

@@ -41,7 +41,7 @@ export const jobView = z
     login: z.string().exactOptional(),
     named: z.string(),
     strength: z.enum(["none", "named", "bound", "proven"]),
-    /** Absent where only the books still know the job, as are its copies. */
+    /** Absent where only the ledger still knows the job, as are its copies. */
     createdAt: time.exactOptional(),
     /** Address of the sender, while the job lives. */
     address: z.string().exactOptional(),

@@ -30,7 +30,9 @@ export const kioskView = z
     printerTitles: z.record(z.string(), z.string()),
     /** The address people print to. */
     uri: z.string().exactOptional(),
-    /** The portal's address, for phones' cameras; where one printer stands here, with that printer chosen. Its code changes every few minutes. */
+    /**
+     * The portal's address, for phones' cameras; where one printer is here, with that printer chosen. Its code changes every few minutes.
+     */
     portal: z.string(),
     /** This box has simulated readers: the demonstration's strip is shown. */
     simulated: z.boolean(),

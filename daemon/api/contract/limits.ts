@@ -83,7 +83,7 @@ const conditionOf = <Q extends z.ZodType, P extends z.ZodType, M extends z.ZodTy
   twoSided: z.boolean().exactOptional(),
   size: z.enum(["a3", "a4", "a5", "letter"]).exactOptional(),
   format: text.exactOptional(),
-  /** `*` stands for anything. */
+  /** `*` matches anything. */
   title: text.exactOptional(),
   hours: hours.exactOptional(),
 });
@@ -98,7 +98,7 @@ const actionOf = <P extends z.ZodType>(printer: P) =>
     z.strictObject({ do: z.literal("suggest"), printer }),
     z.strictObject({ do: z.literal("redirect"), printer }),
     z.strictObject({ do: z.literal("activity"), activity: text }),
-    /** Told of each such print. */
+    /** Mails this address about each such print. */
     z.strictObject({ do: z.literal("mail"), to: z.email().max(254) }),
     /** Share of the price that is paid, in permille. */
     z.strictObject({ do: z.literal("price"), permille: z.int().min(0).max(10_000) }),
@@ -175,7 +175,7 @@ export const limitRoutes = routes({
         z.object({
           function: z.enum(functions),
           allowed: z.boolean(),
-          /** `*`: everybody who is in no other group. Absent: nobody ticked anything. */
+          /** `*`: everybody who is in no other group. Absent: no tick applies. */
           group: z.string().exactOptional(),
         }),
       ),

@@ -44,7 +44,7 @@ export const myJobView = jobView
     extras: z.array(jobField).exactOptional(),
     /** There is a picture of its first page. */
     picture: z.literal(true).exactOptional(),
-    /** Sides that have colour as the job stands. */
+    /** Some sides of the job, as it is set now, have colour. */
     colored: z.boolean(),
     /** Page range as it was written; "": all. */
     pages: z.string(),
@@ -56,7 +56,7 @@ export const myJobView = jobView
     sentTwice: z.literal(true).exactOptional(),
     /** Period in which it prints by itself. */
     later: z.enum(periods).exactOptional(),
-    /** Only its owner prints it, whoever may print their other documents. */
+    /** Only its owner prints it, even where delegates may print their other documents. */
     confidential: z.literal(true).exactOptional(),
     /** To be printed once its owner typed what opens it. */
     lock: z.enum(["document", "pin"]).exactOptional(),
@@ -127,7 +127,7 @@ export const myJobRoutes = routes({
       paper: z.enum(["own", ...papers]).exactOptional(),
       /** Like `1-3, 5`; empty: all. */
       pages: z.string().max(400).exactOptional(),
-      /** In colour, whatever a rule makes of it: for those who may. */
+      /** Prints in colour, whatever a rule makes of it: for those who may. */
       asSent: z.boolean().exactOptional(),
       /** One of mine. */
       activity: text.exactOptional(),

@@ -45,7 +45,7 @@ export const sessionRoutes = routes({
   "POST /api/v1/session/entry": {
     who: "anyone",
     summary: "Sign in after a sign-in service has sent the browser back",
-    /** `proof`: stood behind the # of the address to which the browser was sent back. */
+    /** `proof`: was behind the # of the address to which the browser was sent back. */
     body: z.strictObject({ proof: z.string().min(1).max(100), code: factorCode.exactOptional() }),
     answer: sessionView,
   },
@@ -81,7 +81,7 @@ export const meView = z
     email: z.string().exactOptional(),
     limited: z.boolean(),
     release: z.enum(["default", "manual", "automatic"]),
-    /** At printers' screens: titles show their first letter only, and visits end later. */
+    /** Choices for printers' screens: titles show their first letter only, and sessions end later. */
     titlesHidden: z.boolean(),
     moreTime: z.boolean(),
     language: z.string().exactOptional(),

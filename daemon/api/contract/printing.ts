@@ -33,7 +33,7 @@ export const printerView = z
     price: z.string(),
     title: title.exactOptional(),
     comment: z.string().exactOptional(),
-    /** Site where it stands. */
+    /** Site of the printer. */
     site: z.string().exactOptional(),
     /** Times at which it prints. Absent: always. */
     hours: z.array(hours).exactOptional(),
@@ -41,7 +41,7 @@ export const printerView = z
     cleared: z.literal(true).exactOptional(),
     /** Groups of printers that it is in. */
     groups: z.array(z.string()).exactOptional(),
-    /** At its terminals a card prints nothing without its owner's PIN or password. */
+    /** A card prints nothing at its terminals without its owner's PIN or password. */
     pinNeeded: z.literal(true).exactOptional(),
     version,
     makeModel: z.string().exactOptional(),

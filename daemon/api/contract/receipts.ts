@@ -14,7 +14,7 @@ const vat = {
 
 const receiptView = z
   .object({
-    /** Its place in the books. */
+    /** Its place in the ledger. */
     number: z.int(),
     /** Number of the receipt that the cash desk handed out: this one is a duplicate. */
     till: z.string().exactOptional(),

@@ -1,4 +1,4 @@
-// Files of reports that are made in the background: whoever asked for one can go on, and takes it when it is ready.
+// Files of reports that are made in the background: the user who asked for one can go on, and takes it when it is ready.
 import { z } from "zod";
 import { reportFormats, reportNames } from "../../domain/report.ts";
 import { reportQuery } from "./reports.ts";

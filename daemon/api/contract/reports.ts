@@ -37,7 +37,7 @@ export const reportQuery = {
 const row = z.object({
   /** Name by which its jobs are found; empty: those without one. */
   key: z.string(),
-  /** Sum of what stands in no line of its own. */
+  /** Sum of what has no line of its own. */
   isRest: z.literal(true).exactOptional(),
   name: z.string(),
   values: z.array(z.number().nullable()),

@@ -30,6 +30,7 @@ export interface Route {
 /** `METHOD /path/{param}`: clients in TypeScript need nothing but these names, so they import types only. */
 export type RouteKey = `${"GET" | "POST" | "PUT" | "PATCH" | "DELETE"} /${string}`;
 
+/** Declares routes: returns them unchanged, with their literal types. */
 export const routes = <const R extends Record<RouteKey, Route>>(all: R): R => all;
 
 type ParsedPart<R, Part extends string> = R extends { readonly [P in Part]: infer S extends z.ZodType } ? z.output<S> : undefined;

@@ -11,7 +11,7 @@ export const simulationView = z
     cards: z.array(z.object({ name: z.string(), number: z.string() })),
     /** A simulated acceptor takes coins here. */
     coins: z.boolean(),
-    /** A simulated copier stands here. */
+    /** A simulated copier is at this terminal. */
     copier: z.boolean(),
     printers: z.array(
       z.object({

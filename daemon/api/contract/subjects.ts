@@ -24,7 +24,7 @@ export type Subject = (typeof subjects)[number];
 /** "users" of "GET /api/v1/users/{login}". */
 type Noun = RouteName extends `${string} /api/v1/${infer Path}` ? (Path extends `${infer First}/${string}` ? First : Path) : never;
 
-/** Every first noun of a path: a route with another one does not compile before it stands here. */
+/** Every first noun of a path: a route with another one does not compile before it is listed here. */
 const subjectOfNoun: Readonly<Record<Noun, Subject>> = {
   users: "people",
   guests: "people",
@@ -104,4 +104,5 @@ const subjectOfNoun: Readonly<Record<Noun, Subject>> = {
   "first-run": "setup",
 };
 
+/** Subject of a route, by the first noun of its path. */
 export const subjectOf = (name: RouteName): Subject => subjectOfNoun[name.split("/")[3] as Noun];

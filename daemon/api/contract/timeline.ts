@@ -31,7 +31,9 @@ const timelineEntry = z
     by: z.string().exactOptional(),
     /** Amount by which the price exceeds the credit now. */
     missing: moneyOut.exactOptional(),
-    /** Act that helps: more credit, a release, taking back a deletion, a stop at the printer, a refund; or the setting that stood in the way. */
+    /**
+     * Act that helps: more credit, a release, taking back a deletion, a stop at the printer, a refund; or the setting that was in the way.
+     */
     remedy: z.enum(["credit", "release", "keep", "stop", "refund", "quota", "right", "rule", "hours", "queue"]).exactOptional(),
   })
   .meta({ id: "TimelineEntry" });

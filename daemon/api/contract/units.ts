@@ -53,7 +53,7 @@ const siteChange = change.extend({
 });
 export type UnitChange = z.output<typeof siteChange>;
 
-/** A group's name stands in lists and prices, where commas and equals signs part names. */
+/** A group's name appears in lists and prices, where commas and equals signs part names. */
 const params = z.object({ name: text });
 const groupParams = z.object({ name: groupName });
 

@@ -41,7 +41,7 @@ export const userView = z
     groups: z.array(z.string()),
     email: z.string().exactOptional(),
     release,
-    /** At printers' screens: titles show their first letter only, and visits end later. */
+    /** Choices for printers' screens: titles show their first letter only, and sessions end later. */
     titlesHidden: z.boolean(),
     moreTime: z.boolean(),
     roles,

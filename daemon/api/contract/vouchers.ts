@@ -14,7 +14,7 @@ const batch = z
     amount: moneyOut.exactOptional(),
     count: z.int(),
     used: z.int(),
-    /** Value of the cards that nobody redeemed. */
+    /** Value of the cards that are not redeemed. */
     open: moneyOut,
     endsAt: time.exactOptional(),
     madeAt: time,
@@ -34,7 +34,7 @@ export const voucherRoutes = routes({
     ...operator,
     summary: "Make a batch of vouchers",
     body: z.strictObject({
-      /** Purpose; it stands on the cards. */
+      /** Purpose; it is printed on the cards. */
       title: text,
       amount,
       count: z.int().min(1).max(mostInBatch),
