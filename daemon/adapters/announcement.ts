@@ -83,7 +83,7 @@ function showQueues(responder: Responder, hostname: string, { queues, log }: Ann
   return queues.follow(show);
 }
 
-/** By name: left to itself the library does not know a VLAN, which the system lists as eth0.10@eth0. */
+/** Lists the interfaces by name: left to itself the library does not know a VLAN, which the system lists as eth0.10@eth0. */
 const interfaces = (): string[] =>
   Object.entries(networkInterfaces()).flatMap(([name, all]) => (all?.some(({ internal }) => !internal) ? [name] : []));
 

@@ -11,7 +11,7 @@ import { NightlyBackups, type NightlyBackupsParts } from "../backup/nightly-back
 import { rememberBackup } from "../privacy/backup-files.ts";
 import { isRefusal, refuse } from "../domain/refusal.ts";
 
-/** In the data directory, while it is made; a crash leaves at most one. */
+/** File of a download in the data directory, while it is made; a crash leaves at most one. */
 const takenName = "taken.backup";
 
 interface Parts extends Pick<Deps, "data" | "log"> {
@@ -23,6 +23,7 @@ interface Parts extends Pick<Deps, "data" | "log"> {
 /** Boxes named in one command: each writes a key, of 512 that a transaction takes. */
 const boxesAtOnce = 200;
 
+/** Backups for the API: into a file, which is recorded, or to download, one at a time. */
 export function backupsOf({ data, backup, ...parts }: Parts): Pick<Deps, "data" | "backup" | "takeBackup"> {
   let isUnderWay = false;
   const takeBackup: Deps["takeBackup"] = async (passphrase, signal) => {
@@ -53,6 +54,7 @@ interface NightlyParts extends Omit<Parts, "clock">, Pick<NightlyBackupsParts, "
   readonly time: { readonly trust: NightlyBackupsParts["trust"] };
 }
 
+/** Connects the nightly backups with this box's name, clock, log and record of backups. */
 export const nightlyBackupsOf = (parts: NightlyParts): NightlyBackups =>
   new NightlyBackups({
     ...parts,

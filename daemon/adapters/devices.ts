@@ -240,7 +240,7 @@ export class BoxDevices implements Terminals {
     await this.#devices.close();
   }
 
-  /** A dispenser without cards works, and needs somebody all the same. */
+  /** A dispenser without cards works, and needs attention all the same. */
   #conditionOf(condition: Condition): DeviceCondition {
     const trouble = condition.state === "ready" ? this.#parts.payments.troubleOf(condition.name) : undefined;
     return trouble === undefined ? conditionOf(condition) : { ...conditionOf(condition), state: "failed", fault: trouble };
@@ -308,7 +308,7 @@ class NextText {
     });
   }
 
-  /** false: nobody waits for it. */
+  /** Hands a text to the caller that waits at this terminal. false: none waits. */
   take(terminal: TerminalName | undefined, text: string): boolean {
     const end = terminal === undefined ? undefined : this.#waiting.get(terminal);
     end?.(text);

@@ -106,7 +106,7 @@ export async function jobListeners(parts: JobDoorsParts): Promise<IppListeners> 
 export const endpoint = <S extends string>(scheme: S, uri: string | undefined): { scheme: S; port: number } | undefined =>
   uri ? { scheme, port: portOf(uri) } : undefined;
 
-/** The usual one where none stands. */
+/** Port of a URI. Where it names none: 443 for https, else 80. */
 export const portOf = (uri: string): number => {
   const { protocol, port } = new URL(uri.replace(/^ipps?:/, "http:"));
   return Number(port || (protocol === "https:" ? 443 : 80));

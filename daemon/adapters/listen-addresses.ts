@@ -17,6 +17,7 @@ export interface ListenAddresses {
   readonly ipps?: Listen;
 }
 
+/** Chooses the address of each listener: a flag before the settings. Port 0 becomes the port that it had before. */
 export function placesOf(flags: Flags, { listen }: Config, before: Ports = {}): ListenAddresses {
   const found = Object.fromEntries(
     listenerNames.flatMap((name) => {
@@ -32,6 +33,7 @@ export function placesOf(flags: Flags, { listen }: Config, before: Ports = {}): 
 export const isReachable = (places: ListenAddresses, { listen }: Config): boolean =>
   [...Object.values<Listen | undefined>({ ...places }), listen.lpd, listen.raw].some((each) => each !== undefined && isOpen(each.host));
 
+/** Reads the ports out of the listeners' addresses, to be used again after a restart. */
 export const portsOf = (addresses: Readonly<Partial<Record<ListenerName, string>>>): Ports =>
   Object.fromEntries(
     listenerNames.flatMap((name) => {
@@ -40,6 +42,7 @@ export const portsOf = (addresses: Readonly<Partial<Record<ListenerName, string>
     }),
   );
 
+/** Fault for an address that cannot be listened on, with its cause and the remedy. */
 export function cannotListen(cause: NodeJS.ErrnoException & { readonly address?: string; readonly port?: number }): Fault {
   const { code, address, port } = cause;
   const why =

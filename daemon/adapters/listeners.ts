@@ -305,7 +305,7 @@ function apiDeps(
   const { setup, firstRun, certificates, queues, present } = opened;
   const site = siteDeps(parts);
   const reading = new Reading(join(parts.data, "books.sqlite"), clock);
-  // In a thread of its own: the first report of a large ledger takes a while, and lists must not wait for it.
+  // Reports have a thread of their own: the first one of a large ledger takes a while, and lists must not wait for it.
   const reporting = new Reading(join(parts.data, "books.sqlite"), clock);
   parts.shutdown.add("reading", async () => void (await Promise.all([reading.close(), reporting.close()])));
   return {
@@ -373,7 +373,7 @@ const webhooksOf = ({ clock, printing: { guard } }: ListenersParts): Pick<Deps, 
 const cloudsOf = ({ accounting, secrets, printing, config, log }: ListenersParts): Clouds =>
   new Clouds({ accounting, secrets, guard: printing.guard, log: log.child("clouds"), addressOf: (kind) => config.clouds[kind] });
 
-/** Lists of people that somebody brings, and sources that are read from now on when they are due. */
+/** Lists of people that an operator brings, and sources that are read from now on when they are due. */
 function importsOf(parts: ListenersParts): Pick<Deps, "importer" | "accountImporter" | "schoolYear" | "sources" | "pins"> {
   const { accounting, secrets, box, clock, random, data, config, shutdown } = parts;
   const pins = new ListPins({ accounting, secrets, clock, box, data, log: parts.log.child("people") });

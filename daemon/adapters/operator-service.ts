@@ -26,6 +26,7 @@ export function progressOf(running: RunningRelease): Progress {
   return latest;
 }
 
+/** Makes the service behind the IPP operations of administrators. */
 export function createOperatorService({ forget, accounting, releases, delivery, monitor, log }: OperatorServiceParts): OperatorService {
   /**
    * Says whether a job can be taken back: while it waits for its printer, or from a printer whose count is known to be true while nothing

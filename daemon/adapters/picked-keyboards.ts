@@ -4,7 +4,7 @@ import { join } from "node:path";
 import type { Plan } from "../../devices/index.ts";
 import { replaceFile } from "../runtime/files.ts";
 
-/** In the data directory. */
+/** Name of the file in the data directory. */
 const fileName = "keyboards";
 
 const four = (id: number): string => id.toString(16).padStart(4, "0");
@@ -26,6 +26,7 @@ export const pickedKeyboards = ({ devices }: Plan): string =>
     .sort()
     .join("");
 
+/** Writes the file of picked keyboards, only if its text has changed. */
 export async function writePickedKeyboards(data: string, plan: Plan): Promise<void> {
   const file = join(data, fileName);
   const before = await readFile(file, "utf8").catch(() => "");

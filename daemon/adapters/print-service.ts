@@ -94,7 +94,7 @@ export function createPrintService(parts: PrintServiceParts): PrintService {
       return { done: true };
     }
     if (!stops.isPrinting(id)) return giveUp(id, by);
-    // At another box, or where a crash left it.
+    // The job prints at another box, or is where a crash left it.
     const stopped = await stops.stop({ job: id, by, delete: canceledBySender });
     return isRefusal(stopped) ? stopped : { done: true };
   };

@@ -35,6 +35,7 @@ interface Site {
   readonly time: ClockWatch;
 }
 
+/** Starts watching the clock and opens the network; both stop with the box. */
 export async function openSite({ data, config, clock, random, log, shutdown }: SiteParts): Promise<Site> {
   const time = await watchClock({ data, clock, log: log.child("clock") });
   shutdown.add("clock", () => time.stop());
@@ -59,6 +60,7 @@ interface SiteDepsParts extends LocaleParts, Site {
 export const searchedBy = ({ listen, config }: Pick<SiteDepsParts, "listen" | "config">): SearchedInterfaces =>
   isReachable(listen, config) ? allInterfaces : loopback;
 
+/** Parts of the API that concern the site: discovery, network, clock, locale, updates, the disk's key and the test document. */
 export const siteDeps = (
   parts: SiteDepsParts,
 ): Pick<Deps, "discovery" | "network" | "time" | "place" | "testDocument" | "updates" | "diskKey"> => ({

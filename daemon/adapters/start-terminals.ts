@@ -38,7 +38,7 @@ interface OpenTerminalsParts {
   readonly printing: Printing;
   readonly signIn: SignIn;
   readonly secrets: Pick<Secrets, "cardIndex" | "codeIndex" | "codeIndexes" | "mac">;
-  /** Boxes that only read along sell no cards. */
+  /** Role of the box: observers sell no cards. */
   readonly role: BoxRole;
   readonly cutOff: CutOff;
   readonly config: Config;
@@ -47,6 +47,7 @@ interface OpenTerminalsParts {
   readonly shutdown: Shutdown;
 }
 
+/** Builds the terminals of this box with their service, their payment devices and their copiers. */
 export function openTerminals(parts: OpenTerminalsParts) {
   const { data, accounting, printing, signIn, secrets, cutOff, config, clock, log, shutdown } = parts;
   const buyers = new Visits(parts);
@@ -114,7 +115,7 @@ interface SetTerminalsParts {
   readonly log: Log;
 }
 
-/** Terminals that stand in the settings file are set up as it says, as soon as their printers are; those made by command stay as they are. */
+/** Sets up the terminals of the settings file as it says, as soon as their printers are; those made by command stay as they are. */
 export async function setTerminals({ accounting, config, box, log }: SetTerminalsParts): Promise<void> {
   const waiting = new Set(
     config.terminals.map(({ name, printers }) => ({ name: name as TerminalName, printers: printers as PrinterName[] })),

@@ -47,6 +47,7 @@ function booksOf({ books, keeper, verifier }: StatusParts): BoxStatus["books"] {
   };
 }
 
+/** Makes the function that gathers the status. The machine's own offers are looked up once, the rest each time. */
 export function statusOf(parts: StatusParts): () => Promise<BoxStatus> {
   let offers: ReturnType<typeof machine> | undefined;
   return async () => {

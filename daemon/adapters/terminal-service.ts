@@ -56,7 +56,9 @@ export function createTerminalService({
   clock,
   asksSecondFactor,
 }: TerminalServiceParts): TerminalService {
-  /** Last person who typed their PIN or password at a terminal. A card alone, which can be found or lent, opens nobody else's documents. */
+  /**
+   * Last person who typed their PIN or password at a terminal. A card alone, which can be found or lent, opens no other user's documents.
+   */
   const typed = new Map<TerminalName, UserId>();
   const proved = (place: TerminalName, found: User | Refusal): User | Refusal => {
     if (!isRefusal(found)) binding.signedIn(place, found.id);

@@ -74,7 +74,7 @@ export class RunningTerminals implements Pick<Terminals, "screen" | "view" | "fo
     };
   }
 
-  /** At every terminal beside one of the queue's printers. */
+  /** Shows the name of a queue at every terminal beside one of its printers. */
   identify({ name, printers }: Queue): void {
     for (const { beside, handle } of this.#running.values())
       if (beside.some((printer) => printers.includes(printer))) handle.identify(name);
