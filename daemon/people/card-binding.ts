@@ -7,7 +7,7 @@ import type { Clock } from "../runtime/clock.ts";
 import type { CardClaims } from "./card-claims.ts";
 import type { Secrets } from "./secrets.ts";
 
-/** From the card to the last digit of a code; somebody else's forgotten card is not offered. */
+/** Time from the card to the last digit of a code; another user's forgotten card is not offered. */
 const signInMs = 60_000;
 const answerMs = 120_000;
 const idPrefix = "card.";
@@ -39,7 +39,7 @@ export class CardBinding {
     this.#shown.set(terminal, { number, until: this.#parts.clock.monotonic() + signInMs });
   }
 
-  /** The next person at the terminal is known by their card: the unknown one stays nobody's. */
+  /** Forgets the unknown card of a terminal: the next person there is known by their own card, so it stays without an owner. */
   forget(terminal: TerminalName): void {
     this.#shown.delete(terminal);
   }

@@ -1,4 +1,4 @@
-// Cards that somebody wanted to add and that belong to another person: an administrator is told.
+// Cards that a user wanted to add and that belong to another person: an administrator is told.
 import type { UserId } from "../domain/ids.ts";
 import { isRefusal } from "../domain/refusal.ts";
 import type { Clock } from "../runtime/clock.ts";

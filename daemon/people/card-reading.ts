@@ -3,9 +3,9 @@ import { defined } from "../domain/defined.ts";
 import type { TerminalName, UserId } from "../domain/ids.ts";
 import type { Clock } from "../runtime/clock.ts";
 
-/** From the page to the reader, on foot. */
+/** Time to walk from the page to the reader. */
 const waitMs = 90_000;
-/** Back to the page. */
+/** Time to walk back to the page. */
 const keepMs = 120_000;
 
 interface WaitingUser {

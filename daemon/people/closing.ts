@@ -30,8 +30,9 @@ const closeEveryMs = 60_000;
 export const closeEndedUsers = (parts: { accounting: Store; box: BoxId; clock: Clock; log: Log }): ScheduledTask =>
   every(closeEveryMs, "close ended accounts", () => closeEnded(parts), parts);
 
+/** Closes the users who left or whose time has ended. One with reserved money waits until it is settled. */
 export async function closeEnded({ accounting, box, log }: { accounting: Store; box: BoxId; log: Pick<Log, "info"> }): Promise<void> {
-  // An observer may close nobody by itself.
+  // An observer may close no user by itself.
   if (accounting.ask({ name: "box", id: box })?.role === "observer") return;
   const by: Actor = { kind: "box", name: box };
   for (const user of accounting.ask({ name: "ended-users" })) {

@@ -8,7 +8,7 @@ import { Fault } from "../runtime/faults.ts";
 import type { Random } from "../runtime/random.ts";
 import type { Secrets } from "./secrets.ts";
 
-/** With a digit to spare one code in ten at most is taken: so many draws in vain are a bug. */
+/** Most draws for a free code. With a digit to spare one code in ten at most is taken: so many draws in vain are a bug. */
 const mostDraws = 20;
 
 /** Digits of which each is as likely. */
@@ -25,7 +25,7 @@ interface CodeParts {
   readonly random: Random;
 }
 
-/** Gives a user a new code that nobody has. `least`: digits. */
+/** Gives a user a new code that no other user has. `least`: digits. */
 export async function giveCode({ accounting, secrets, random }: CodeParts, user: UserId, by: Actor, least = 0): Promise<string | Refusal> {
   const digits = Math.max(least, codeDigitsToSet(accounting.ask({ name: "user-count" })));
   for (let tries = 0; tries < mostDraws; tries++) {

@@ -20,7 +20,7 @@ interface PendingDeletion extends Deletion {
 /** A store or a box that did not answer is asked again after this. */
 const againMs = 10_000;
 
-/** In memory only: a job that is not deleted after all waits on, and expires like any other. */
+/** Pending deletions, in memory only: a job that is not deleted after all waits on, and expires like any other. */
 export class Deletions {
   readonly #clock: Pick<Clock, "after">;
   readonly #pending = new Map<JobId, PendingDeletion>();
@@ -43,7 +43,7 @@ export class Deletions {
     return this.#pending.has(job);
   }
 
-  /** Says whether `by` can undo the deletion: operators any, users their own, and nobody one that has begun. */
+  /** Says whether `by` can undo the deletion: operators any, users their own. One that has begun cannot be undone. */
   canUndo(job: JobId, by: Actor): boolean {
     const pending = this.#pending.get(job);
     if (!pending || pending.running) return false;

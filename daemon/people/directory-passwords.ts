@@ -38,6 +38,7 @@ const freshMs = 60 * 60_000;
 /** People of one site who type their password at one box in a week. */
 const mostRemembered = 5_000;
 
+/** Checks a password at the user's directory, or against the remembered one while the directory does not answer. */
 export class DirectoryPasswords {
   readonly #parts: Parts;
   readonly #remembered: Map<UserId, RememberedPassword>;

@@ -19,10 +19,11 @@ const atOnce = 100;
 /** Pause between two pages, in which others work. */
 const pauseMs = 20;
 
+/** Starts the task that regularly books the grants that are due. */
 export const bookDueGrants = (parts: DueGrantsParts): ScheduledTask =>
   every(lookEveryMs, "book regular grants", () => bookGrants(parts), parts);
 
-/** Any box that votes may do it: each grant is due once, whoever books it. */
+/** Books the grants that are due, a page of users at a time. Any voter may do it: each grant is due once, whichever box books it. */
 export async function bookGrants({ accounting, box, clock }: Omit<DueGrantsParts, "log">): Promise<void> {
   if (accounting.ask({ name: "box", id: box })?.role === "observer" || accounting.ask({ name: "level" }) < 2) return;
   for (let after: UserId | undefined; ; await clock.sleep(pauseMs)) {

@@ -4,7 +4,7 @@ import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { replaceFile } from "../runtime/files.ts";
 
-/** In their order. The first one, the administrator, is made before there is anything to remember. */
+/** Steps of the first run, in their order. The first one, the administrator, is made before there is anything to remember. */
 export const firstRunSteps = ["place", "network", "printer", "calibration", "prices", "person", "ready"] as const;
 export type FirstRunStep = (typeof firstRunSteps)[number];
 
@@ -24,6 +24,7 @@ export interface FirstRun {
   end(): Promise<void>;
 }
 
+/** Opens the progress of the first run in the data directory. The step that was reached never goes back. */
 export async function openFirstRun(data: string): Promise<FirstRun> {
   const file = join(data, "first-run.json");
   let state = readState(await readFile(file, "utf8").catch(() => ""));

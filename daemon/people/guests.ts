@@ -60,7 +60,7 @@ export async function addGuest(parts: GuestParts, wish: GuestWish, by: Actor): P
   return { user, code };
 }
 
-/** The login of somebody who left stays theirs as long as their money is here. */
+/** Draws a login that is free. That of a user who left stays theirs as long as their money is here. */
 function freeLogin({ accounting, random }: GuestParts, word: string): string {
   for (;;) {
     const login = `${word}-${drawDigits(random, loginDigits)}`;

@@ -16,7 +16,10 @@ interface Cost {
   readonly p: number;
 }
 
-/** 177 ms and 32 MiB on the box: a four-digit PIN stands half an hour against one who has store, pepper and the box's speed. */
+/**
+ * Cost of scrypt, 177 ms and 32 MiB on the box: a four-digit PIN lasts half an hour against an attacker with store, pepper and the box's
+ * speed.
+ */
 const cost: Cost = { ln: 15, r: 8, p: 3 };
 /** A hash read from the store may ask for no more than this. */
 const mostCost: Cost = { ln: 17, r: 16, p: 4 };

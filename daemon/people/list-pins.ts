@@ -75,7 +75,7 @@ export class ListPins {
     return this.#waiting.size;
   }
 
-  /** Gives a PIN to somebody who has none. */
+  /** Gives a PIN to a user who has none. */
   add(user: UserId, pin: string, from?: string): void {
     const waiting = { user, pin: this.#parts.secrets.seal(pin), ...defined({ from }) };
     this.#waiting.delete(user);
@@ -126,7 +126,7 @@ export class ListPins {
   }
 
   async #setAll(): Promise<void> {
-    // The map may grow meanwhile: its new end is reached, too.
+    // The map may grow during the loop: its new end is reached, too.
     for (const next of this.#waiting.values()) {
       while (!this.#isStopped && !(await this.#set(next))) await this.#parts.clock.sleep(againMs);
       if (this.#isStopped) return;
@@ -135,7 +135,7 @@ export class ListPins {
     this.#write(async (file) => void (this.#waiting.size === 0 && (await rm(file, { force: true }))));
   }
 
-  /** false: later. Whoever has a PIN by now keeps it. */
+  /** Sets one PIN. false: later. A user who has a PIN by now keeps it. */
   async #set({ user: id, pin: sealed, from }: WaitingPin): Promise<boolean> {
     const { accounting, secrets } = this.#parts;
     const isDue = (): boolean => {

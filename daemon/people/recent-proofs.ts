@@ -7,6 +7,7 @@ export const provenMs = 15 * 60_000;
 /** More people than work at one box at once. */
 const mostKnown = 1_000;
 
+/** Times of the last proof of each browser session, in memory. */
 export class RecentProofs {
   readonly #clock: Pick<Clock, "now">;
   readonly #at = new Map<string, number>();

@@ -77,7 +77,7 @@ export class Registration {
     if (!isLogin(login)) return refuse("bad-input", { field: "login", detail: "login" });
     const email = emailOf(wish.email);
     if (!this.#isAccepted(email)) return refuse("registration-domain", { domains: this.domains.join(", ") });
-    // Each mail counts, whatever comes of it: nobody fills others' mailboxes from here.
+    // Each mail counts, whatever comes of it: others' mailboxes cannot be filled from here.
     const counted = [{ subject: `register.${encodeURIComponent(place)}`, limit: triesPerReader }];
     const mayGoOn: Refusal = await this.#tries.attempt<never>(counted, () => undefined);
     if (mayGoOn.refused === "locked") return mayGoOn;

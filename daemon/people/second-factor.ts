@@ -38,6 +38,7 @@ const plainRecovery = (typed: string): string => typed.toLowerCase().replaceAll(
 export const byPasswordAlone = (user: User, { isOn, isAsked }: { readonly isOn: boolean; readonly isAsked: boolean }): User =>
   isOn || isAsked ? { ...user, roles: [] } : user;
 
+/** Sets up and checks the second factors of users, with a limit on wrong tries. */
 export class SecondFactors {
   readonly #parts: Parts;
   readonly #tries: SignInAttempts;

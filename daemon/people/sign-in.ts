@@ -12,10 +12,10 @@ import { type Subject, SignInAttempts } from "./tries.ts";
 export interface SignIn {
   /**
    * `place`: a terminal's name, or the address it came from. Closed users are unknown; account-closed is told only after a proof, to a user
-   * who was closed meanwhile.
+   * who was closed during the check.
    */
   byPassword(login: string, password: string, place: string): Promise<User | Refusal>;
-  /** At a screen beside a printer, where a PIN is what many people know. Locked as a card's PIN is. */
+  /** Signs in at a screen beside a printer, where a PIN is what many people know. Locked as a card's PIN is. */
   byPasswordOrPin(login: string, secret: string, place: string): Promise<User | Refusal>;
   /** Signs in by card. Where the user has a PIN, the card is half of the proof: go on with {@link checkPin}. */
   byCard(number: string, place: string): Promise<User | Refusal>;
@@ -55,14 +55,14 @@ export function createSignIn({ accounting, secrets, clock, box, directories }: S
   const matches = async (text: string, hash: string | undefined): Promise<boolean> =>
     text !== "" && text.length <= mostSecretLength && (await secrets.verifySecret(text, hash));
 
-  /** The box's own password comes first; somebody without one is asked for at their directory. */
+  /** The box's own password comes first; a user without one is asked for at their directory. */
   const hasPassword = async (user: User | undefined, password: string): Promise<User | Refusal | undefined> => {
     if (await matches(password, user?.password)) return user;
     const isTheirs = user && user.password === undefined && password !== "" && password.length <= mostSecretLength;
     return isTheirs ? directories?.check(user, password) : undefined;
   };
 
-  /** A directory may have somebody of the same login: an administrator with a password of this box still signs in. */
+  /** A directory may have a person of the same login: an administrator with a password of this box still signs in. */
   const withOwnPassword = (login: string): User | undefined => {
     const user = accounting.ask({ name: "user-by-login", login });
     return user?.password === undefined ? undefined : user;

@@ -17,7 +17,7 @@ interface Parts {
 /** A directory that did not answer is not asked again for this long: each person would wait in vain, and others behind them. */
 const silenceMs = 30_000;
 
-/** In the order of the person's sources; the first that knows the password decides. */
+/** Asks directories in the order of the person's sources; the first that knows the password decides. */
 export const sourceDirectories = ({ accounting, secrets, clock, log }: Parts): PasswordDirectories => {
   const silentSince = new Map<string, number>();
   const isSilent = (name: string): boolean => Math.abs(clock.now() - (silentSince.get(name) ?? Number.NEGATIVE_INFINITY)) < silenceMs;

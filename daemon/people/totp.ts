@@ -6,8 +6,10 @@ const digits = 6;
 /** RFC 4648. */
 const alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
 
+/** Number of the period of 30 seconds that a time falls in, counted from 1970. */
 export const periodAt = (now: number): number => Math.floor(now / periodMs);
 
+/** Code of a secret in one period: HMAC-SHA-1, truncated as in RFC 4226. */
 export function codeAt(secret: Uint8Array, period: number): string {
   const counter = Buffer.alloc(8);
   counter.writeBigUInt64BE(BigInt(period));
@@ -23,6 +25,7 @@ export function periodOf(secret: Uint8Array, code: string, now: number): number 
   return [here, here - 1, here + 1].find((period) => timingSafeEqual(Buffer.from(codeAt(secret, period)), Buffer.from(code)));
 }
 
+/** Writes bytes in base 32 without padding, as authenticator apps take a secret. */
 export function toBase32(bytes: Uint8Array): string {
   const bits = [...bytes].map((byte) => byte.toString(2).padStart(8, "0")).join("");
   return (bits.match(/.{1,5}/g) ?? []).map((five) => alphabet[Number.parseInt(five.padEnd(5, "0"), 2)]).join("");

@@ -73,7 +73,7 @@ export class Visits {
     return this.#open(visitor, config.visits.group || undefined);
   }
 
-  /** Begins a visit at a terminal, for somebody who buys a card there. No browser has its session. */
+  /** Begins a visit at a terminal, for the buyer of a card there. No browser has its session. */
   beginAtTerminal(language: Language): Promise<User | Refusal> {
     return this.#open({ hash: newSalt(this.#parts.random), address: "", agent: "", language });
   }

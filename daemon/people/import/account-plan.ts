@@ -30,7 +30,7 @@ export interface AccountsHere {
   readonly span: Span;
   readonly zone: string;
   readonly units: readonly UnitView[];
-  /** By the name of their owner. */
+  /** Quotas by the name of their owner. */
   readonly quotas: ReadonlyMap<string, Quota>;
   byLogin(login: string): User | undefined;
   /** Empty where no account is open to groups. */

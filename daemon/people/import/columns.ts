@@ -21,7 +21,7 @@ export interface ImportedList {
   readonly rows: readonly SheetRow[];
 }
 
-/** In small letters without accents, spaces and signs. */
+/** Known heads of each field, in small letters without accents, spaces and signs. */
 const heads: Readonly<Record<ImportField, readonly string[]>> = {
   login:
     "login identifiant utilisateur nomutilisateur nomdutilisateur username user userid uid compte samaccountname logon identifiantreseau".split(
@@ -50,6 +50,7 @@ const heads: Readonly<Record<ImportField, readonly string[]>> = {
   comment: "commentaire commentaires comment comments remarque remarques notes".split(" "),
 };
 
+/** Reduces a head to small letters and digits, without accents, for comparing. */
 export const plainHead = (text: string): string =>
   text
     .normalize("NFKD")
@@ -59,7 +60,7 @@ export const plainHead = (text: string): string =>
 
 const fieldOf = (head: string): ImportField | undefined => importFields.find((field) => heads[field].includes(plainHead(head)));
 
-/** A title or a date may stand above the heads. */
+/** Rows that are searched for the heads: a title or a date may be above them. */
 const searchedRows = 10;
 
 /** `said`: what a person chose for each column, from the first; it holds also where the list has no heads. */

@@ -79,6 +79,7 @@ export type ProfilePart = Partial<Pick<User, (typeof profileKeys)[number]>>;
 /** Number of imports that can be undone: they name users, so they are kept no longer than a mistake takes to be noticed. */
 const keptImports = 5;
 
+/** The files of the last imports, and which imports are under way. */
 export class ImportRecords {
   readonly #directory: string;
   readonly #underWay = new Set<string>();

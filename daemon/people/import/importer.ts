@@ -55,7 +55,7 @@ export interface ImportResult {
   readonly credit?: CreditSums;
 }
 
-/** Choices of whoever imports a list. */
+/** Choices of the operator who imports a list. */
 export interface ImportChoices extends CreditSource {
   /** Everybody in the list joins this group, where the list names none. */
   readonly group?: string;
@@ -221,7 +221,7 @@ export class PeopleImporter {
     return { cards: given, code: { user: owner?.id ?? ("" as UserId), after, ...(before ? { before } : {}) } };
   }
 
-  /** false: somebody else added them since the list was read. */
+  /** Adds the user of a row. false: they were added in another way since the list was read. */
   async #add({ user, row }: PersonStep, by: Actor): Promise<boolean> {
     const { login, name, email, department, groups, limited = true, site, activities, homeFolder, comment, asksActivity } = row;
     const made = await this.#deps.accounting.propose({
@@ -232,7 +232,7 @@ export class PeopleImporter {
     if (isRefusal(made)) return false;
     const { logins, release } = row;
     const change = { ...(logins ? { logins } : {}), ...(release && release !== "default" ? { release } : {}) };
-    // A further login that somebody else has stays theirs.
+    // A further login that another user has stays theirs.
     if (Object.keys(change).length > 0) await this.#deps.accounting.propose({ name: "change-user", by, user, change });
     return true;
   }

@@ -16,7 +16,7 @@ export interface OpeningCreditDeps {
 
 /** Sums of the people in a list, in ten-thousandths of the currency unit. */
 export interface CreditSums {
-  /** In the list. */
+  /** Sum that the list names. */
   readonly listed: number;
   readonly before: number;
   readonly after: number;
@@ -36,6 +36,7 @@ export interface GivenCredit {
   readonly amount: number;
 }
 
+/** Gives users the credit of a list, as corrections that are booked once. */
 export class OpeningCredits {
   readonly #deps: OpeningCreditDeps;
 
@@ -61,7 +62,7 @@ export class OpeningCredits {
     return id === undefined || credit === 0 ? undefined : { user, id, amount: credit };
   }
 
-  /** false: refused, as a debt of somebody limited is. */
+  /** Books one credit. false: refused, as a debt of a limited user is. */
   async give({ user, id, amount }: GivenCredit, by: Actor, reason: string): Promise<boolean> {
     const given = await this.#deps.accounting.propose({ name: "adjust", by, id: id as CommandId, user, amount: money(amount), reason });
     return !isRefusal(given);

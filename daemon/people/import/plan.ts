@@ -25,9 +25,9 @@ export interface PersonRow {
   readonly release?: ReleaseMode;
   readonly cards: readonly string[];
   readonly code?: string;
-  /** First PIN: whoever has one keeps it. */
+  /** First PIN: a user who has one keeps it. */
   readonly pin?: string;
-  /** In ten-thousandths of the currency unit. */
+  /** Credit, in ten-thousandths of the currency unit. */
   readonly credit?: number;
 }
 
@@ -46,7 +46,7 @@ export type RowProblem =
   | "card-taken"
   | "code-refused" // not four digits at least, or taken: never says which
   | "too-long"
-  | "not-now"; // another person changed them meanwhile
+  | "not-now"; // another person changed them since the list was read
 
 export interface RefusedRow {
   readonly row: number;

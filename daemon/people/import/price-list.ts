@@ -26,7 +26,7 @@ export interface ListedPrice {
   /** Factor of A3, in permille. Absent: the list has none. */
   readonly a3?: number;
   readonly sheet?: Money;
-  /** In permille. */
+  /** Rate of VAT, in permille. */
   readonly vat?: number;
 }
 
@@ -41,7 +41,7 @@ export interface PriceList {
 
 const fieldOf = (head: string): PriceField | undefined => priceFields.find((field) => heads[field].split(" ").includes(plainHead(head)));
 
-/** A title may stand above the heads. */
+/** Rows that are searched for the heads: a title may be above them. */
 const searchedRows = 10;
 
 /** `said`: fields that a person chose for the columns, from the first. */
@@ -94,7 +94,7 @@ function priceIn(
 const timesOf = (large: Money | undefined, small: Money): number | undefined =>
   large === undefined || small === money(0) ? undefined : Math.round((large * 1000) / small);
 
-/** Name of a profile, which stands in addresses: Copieur du hall → copieur-du-hall. */
+/** Name of a profile, which appears in addresses: Copieur du hall → copieur-du-hall. */
 const nameIn = (typed: string): string =>
   typed
     .normalize("NFD")

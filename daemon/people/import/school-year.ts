@@ -18,7 +18,7 @@ import { together } from "./together.ts";
 export interface YearChoices extends ImportChoices {
   /** Only people of this group leave, and everybody in the list joins it. */
   readonly group: string;
-  /** Last moment of those who leave, ms since 1970. Absent: nobody leaves. */
+  /** Last moment of those who leave, ms since 1970. Absent: no user leaves. */
   readonly leaveAt?: number | undefined;
   /** Credit for each person of the list, until the end of a day: once for each of them, however often the year is begun. */
   readonly grant?: { readonly amount: Money; readonly until: string } | undefined;

@@ -44,7 +44,7 @@ export interface SharedAccount {
   /** Prints for it end with its credit. */
   readonly limited: boolean;
   readonly logins: readonly string[];
-  /** In plain letters. */
+  /** Names of groups, in plain letters. */
   readonly groups: readonly string[];
   readonly isForAll: boolean;
 }
@@ -76,7 +76,7 @@ export interface AccountList {
 const fieldOf = (head: string): AccountField | undefined =>
   accountFields.find((field) => heads[field].split(" ").includes(plainHead(head)));
 
-/** A title may stand above the heads. */
+/** Rows that are searched for the heads: a title may be above them. */
 const searchedRows = 10;
 
 /** `said`: fields that a person chose for the columns, from the first. */

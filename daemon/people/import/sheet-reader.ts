@@ -23,6 +23,7 @@ export async function listBytes(file: AsyncIterable<Uint8Array>): Promise<Uint8A
   return Buffer.concat(chunks);
 }
 
+/** Reads a file into rows in a worker thread. `too-large`: it has too many bytes or rows. */
 export async function readSheetApart(file: AsyncIterable<Uint8Array>, clock: Clock): Promise<readonly SheetRow[] | FileProblem> {
   const bytes = await listBytes(file);
   if (bytes === "too-large") return bytes;

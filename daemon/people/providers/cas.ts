@@ -10,6 +10,7 @@ const serviceOf = (answer: string, state: string): string => `${answer}?state=${
 
 const at = (address: string, path: string): URL => new URL(`${address.replace(/\/+$/, "")}/${path}`);
 
+/** Makes the protocol of CAS. `patience` gives the signal that ends a request to its server. */
 export const cas = (patience: () => AbortSignal): SignInProtocol => ({
   begin: async ({ provider, own, state }) => {
     const url = at(provider.address, "login");

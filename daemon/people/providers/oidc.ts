@@ -60,7 +60,7 @@ export function oidc(): SignInProtocol {
     },
 
     ended: async ({ provider, secret }, { query, form }) => {
-      // In the browser of whoever signs out there, the provider's page asks for this address.
+      // The provider's page asks for this address, in the browser of the user who signs out there.
       const session = new URLSearchParams(query).get("sid");
       const token = form["logout_token"];
       if (token === undefined) return session === null ? undefined : { tickets: [session] };

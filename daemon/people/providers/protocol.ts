@@ -47,7 +47,7 @@ export interface ProvenPerson {
   readonly ticket?: string;
 }
 
-/** Request by which a provider says that somebody signed out there. */
+/** Request by which a provider says that a user signed out there. */
 export interface SignOutMessage extends ProviderAnswer {
   /** Body of a message between servers. */
   readonly document?: string;
@@ -75,7 +75,7 @@ export interface SignInProtocol {
   ended(request: ProviderRequest, message: SignOutMessage): Promise<EndedSessions | undefined>;
 }
 
-/** The answer of a provider proves nobody. */
+/** Error for an answer of a provider that proves no identity. */
 export class AnswerRefused extends Error {}
 
 /** Without TLS only on this machine: a proxy, or a test. */
@@ -85,4 +85,5 @@ export function isSafeAddress(text: string): boolean {
   return url !== null && url.username === "" && (url.protocol === "https:" || (url.protocol === "http:" && isHere));
 }
 
+/** Says whether an address is HTTP without TLS. */
 export const isPlainHttp = (address: string): boolean => address.startsWith("http:");

@@ -56,12 +56,14 @@ const lookEveryMs = 50;
 /** Attributes of a trial that are kept for its page. */
 const longestTrial = 16_000;
 
+/** Addresses of this box that a provider needs: for its answers, for the metadata, and for signing out. */
 export const ownAddresses = (origin: string, provider: ProviderName): OwnAddresses => ({
   answer: `${origin}/sign-in/${provider}/answer`,
   entity: `${origin}/sign-in/${provider}/metadata`,
   signOut: `${origin}/sign-in/${provider}/sign-out`,
 });
 
+/** Sign-in at identity providers, each by the protocol of its kind. */
 export class ProviderSignIn {
   readonly #parts: Parts;
   readonly #protocols: Readonly<Record<ProviderKind, SignInProtocol>>;
@@ -217,7 +219,7 @@ export class ProviderSignIn {
     return user && isCalled(user, login) ? user : undefined;
   }
 
-  /** undefined: the provider's name for them cannot be a login, or belongs to others or to somebody who was closed. */
+  /** Adds the user whom a provider names. undefined: its name for them cannot be a login, or belongs to others or to a closed user. */
   async #add({ finds, domain }: IdentityProvider, named: string, facts: PersonFacts): Promise<User | Refusal | undefined> {
     const { accounting, newId } = this.#parts;
     const login = loginOf(withoutDomain(named, domain));
@@ -236,7 +238,7 @@ export class ProviderSignIn {
     });
   }
 
-  /** Network errors say that the provider is away; all others that the answer proves nobody. */
+  /** Turns an error into a refusal. Network errors say that the provider is away; all others that the answer proves no identity. */
   #failed({ name, title = name }: IdentityProvider, error: unknown): Refusal {
     const isAway = isNetworkError(error);
     const problem = error instanceof Error ? [error.message, ...causesOf(error)].join(": ") : String(error);
@@ -247,7 +249,9 @@ export class ProviderSignIn {
 
 const stateIn = ({ query, form }: ProviderAnswer): string => form["RelayState"] ?? new URLSearchParams(query).get("state") ?? "";
 
-/** Says whether a login is a person's present one. A former one may be somebody else's by now, whom their directory has not yet named here. */
+/**
+ * Says whether a login is a person's present one. A former one may be another user's by now, whom their directory has not yet named here.
+ */
 function isCalled({ login, sources }: User, named: string): boolean {
   const present = loginOf(named);
   return sources === undefined || [present, ...sources.map(({ name }) => `${present}@${name}`)].includes(loginOf(login));

@@ -1,10 +1,10 @@
 // State of a sign-in at a provider: a short text that travels with the browser. Every box of the site can check it, so nothing is stored before
-// somebody has proven who they are.
+// the user has proven who they are.
 import type { ProviderName } from "../../domain/ids.ts";
 import { signInMs } from "../../domain/identity-provider.ts";
 import type { Secrets } from "../secrets.ts";
 
-/** Page that asked. A trial signs nobody in. */
+/** Page that asked. A trial signs no user in. */
 export type SignInPurpose = "portal" | "admin" | "trial";
 
 export interface SignInState {
@@ -24,6 +24,7 @@ type StateSecrets = Pick<Secrets, "mac">;
 const sign = (secrets: StateSecrets, provider: ProviderName, text: string): string =>
   secrets.mac(`sign-in ${provider} ${text}`).slice(0, macLength);
 
+/** Writes the state as a text that is signed for one provider; its time is kept in whole seconds. */
 export function writeState(secrets: StateSecrets, provider: ProviderName, { id, purpose, at }: SignInState): string {
   const text = `${marks[purpose]}${id}.${Math.floor(at / 1000).toString(36)}`;
   return `${text}.${sign(secrets, provider, text)}`;

@@ -24,7 +24,7 @@ const entities: Readonly<Record<string, string>> = { amp: "&", lt: "<", gt: ">",
 
 const localName = (name: string): string => name.slice(name.indexOf(":") + 1);
 
-/** undefined: an entity that nobody declared here. */
+/** Replaces the entities in a text. undefined: one of them is not known. */
 function plainText(text: string): string | undefined {
   let known = true;
   const plain = text.replaceAll(/&(?:#x([\da-f]{1,6})|#(\d{1,7})|(\w+));?/gi, (_, hex?: string, decimal?: string, name = "") => {
@@ -85,4 +85,5 @@ export function* elementsNamed(element: XmlElement, name: string): Generator<Xml
   }
 }
 
+/** First child of an element with this name. */
 export const childNamed = ({ children }: XmlElement, name: string): XmlElement | undefined => children.find((child) => child.name === name);

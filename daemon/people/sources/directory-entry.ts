@@ -11,6 +11,7 @@ type Mapping = Pick<DirectoryOptions, "attributes" | "preset" | "groupNames">;
 /** Names of the groups of an entry, with those that hold them. `given`: distinguished names that the entry itself has. */
 export type GroupsOf = (dn: string, login: string, given: readonly string[]) => readonly string[];
 
+/** Reads a person by the mapping of attributes. A field without an attribute is left out: the source does not give it. */
 export function personOfEntry(entry: Entry, options: Mapping, groupsOf: GroupsOf): FoundPerson {
   const values = (field: MappedField): readonly string[] => attributesOf(options, field).flatMap((name) => valuesOf(entry, name));
   const gives = (field: MappedField): boolean => attributesOf(options, field).length > 0;
@@ -49,7 +50,7 @@ export const partsOf = (dn: string): readonly (readonly [string, string])[] =>
     return [part.slice(0, at).trim().toLowerCase(), unescaped(part.slice(at + 1).trim())];
   });
 
-/** `\2C` and `\,` are a comma; letters beyond ASCII may stand as their bytes. */
+/** Undoes escapes: `\2C` and `\,` are a comma; letters beyond ASCII may be written as their bytes. */
 const unescaped = (text: string): string =>
   text.replace(/(\\[0-9a-fA-F]{2})+/g, (bytes) => Buffer.from(bytes.replaceAll("\\", ""), "hex").toString()).replace(/\\(.)/g, "$1");
 
@@ -64,7 +65,7 @@ const groupsIn = (values: readonly string[], dn: string, login: string, groupsOf
   ...groupsOf(dn, login, values.filter(isDn)),
 ];
 
-/** Groups that an administrator named; `*` stands for any letters. */
+/** Groups that an administrator named; `*` matches any letters. */
 function chosen(groups: readonly string[], names: string | undefined): readonly string[] {
   if (!names) return groups;
   const wanted = names.split(",").map((name) => name.trim().toLowerCase().split("*"));

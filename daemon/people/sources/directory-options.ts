@@ -16,7 +16,7 @@ export const mappedFields = [
 ] as const;
 export type MappedField = (typeof mappedFields)[number];
 
-/** Stands for the organisational unit that holds an entry, in place of an attribute. */
+/** Name for the organisational unit that holds an entry, in place of an attribute. */
 export const unitOfEntry = "dn:ou";
 
 export const presets = ["active-directory", "openldap", "supann"] as const;
@@ -42,7 +42,7 @@ export const directoryOptions = z.strictObject({
   startTls: z.boolean().default(true),
   /** Certificate of the authority that signed the server's, as PEM. Absent: those that the machine trusts. */
   authority: z.string().max(64_000).exactOptional(),
-  /** SHA-256 of the server's own certificate, as an administrator confirmed it. It is trusted whoever signed it. */
+  /** SHA-256 of the server's own certificate, as an administrator confirmed it. It is trusted regardless of its issuer. */
   fingerprint: z
     .string()
     .regex(/^([0-9A-F]{2}:){31}[0-9A-F]{2}$/)

@@ -34,7 +34,7 @@ export async function connect(
   return refused ?? opened;
 }
 
-/** A name with an empty password signs in as nobody at most servers, and answers success: it is a wrong one here. */
+/** A name with an empty password signs in anonymously at most servers, and answers success: it is a wrong one here. */
 async function signIn({ client }: DirectoryConnection, name: string, password: string): Promise<SourceProblem | undefined> {
   if (password === "") return { problem: "password-wrong" };
   try {
@@ -72,7 +72,7 @@ const closed = (socket: Socket, problem: SourceProblem): SourceProblem => {
   return problem;
 };
 
-/** The client never connects by itself: on a new connection it would read as nobody, and find fewer people. */
+/** The client never connects by itself: on a new connection it would read anonymously, and find fewer people. */
 async function clientOn(
   socket: Socket,
   access: DirectoryAccess,
@@ -127,7 +127,7 @@ function happened(socket: Socket, event: "connect" | "secureConnect", signal: Ab
     const end = (error?: unknown): void => {
       signal.removeEventListener("abort", end);
       socket.off("error", end).off("close", end).off(event, pass);
-      // An error that comes later belongs to nobody, and must not end the process.
+      // An error that comes later has no caller to go to, and must not end the process.
       socket.on("error", () => undefined);
       reject(error instanceof Error ? error : new Error("Connection closed before the end"));
     };
@@ -155,7 +155,7 @@ export async function findPerson(
 ): Promise<Entry | SourceProblem | undefined> {
   try {
     const { searchEntries } = await client.search(options.base, {
-      // A filter made of values cannot be turned into another one by what somebody typed.
+      // A filter made of values cannot be turned into another one by what a user typed.
       filter: new AndFilter({ filters: [peopleFilter(options), new OrFilter({ filters: equals(options, sought) })] }),
       attributes: ["*", ...idAttributes(options)],
       explicitBufferAttributes: ["objectGUID"],
@@ -173,7 +173,7 @@ const equals = (options: DirectoryOptions, sought: PersonSought): Filter[] =>
     : idAttributes(options).map((attribute) => new EqualityFilter({ attribute, value: binaryId(attribute, sought.id) }));
 
 /**
- * Says whether the directory knows this person by this password. `password-wrong`: it does not, or has nobody like that; any other problem is
+ * Says whether the directory knows this person by this password. `password-wrong`: it does not, or has no such person; any other problem is
  * the directory's, and says nothing of the password.
  */
 export async function checkPassword(

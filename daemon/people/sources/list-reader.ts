@@ -24,6 +24,7 @@ interface ListParts {
 /** People that are handed on at once. */
 const atOnce = 500;
 
+/** Yields the checked people of a list's file, a page at a time. Returns the file's marker, and the problem if it is unusable. */
 export async function* readList({ options, folder, clock }: ListParts): AsyncGenerator<ReadPage, ReadEnd> {
   const path = join(folder, options.file);
   const marker = await fileMarker(folder, options.file);
@@ -59,6 +60,7 @@ export async function fileMarker(folder: string, file: string): Promise<string |
   return found?.isFile() ? `${Math.round(found.mtimeMs)}:${found.size}` : undefined;
 }
 
+/** Reads a person out of a row, with only the fields that the list has columns for. Without an id, the login is the id. */
 export function personOfRow({ columns }: Pick<ImportedList, "columns">, { row, cells }: SheetRow): FoundPerson {
   const has = (field: ImportField): boolean => columns.some((column) => column.field === field);
   const all = (field: ImportField): readonly string[] => cells.filter((cell, i) => cell !== "" && columns[i]?.field === field);

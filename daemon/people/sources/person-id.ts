@@ -3,6 +3,7 @@ import { createHash } from "node:crypto";
 import type { SourceName, UserId } from "../../domain/ids.ts";
 import { attributesOf, type DirectoryOptions } from "./directory-options.ts";
 
+/** Attributes that hold a person's unchanging id in this directory. */
 export const idAttributes = (options: Pick<DirectoryOptions, "attributes" | "preset">): readonly string[] => attributesOf(options, "id");
 
 /** Microsoft stores the first three fields of a UUID with their bytes reversed. */
@@ -22,8 +23,8 @@ export function binaryId(attribute: string, id: string): Buffer | string {
 }
 
 /**
- * Id of the user whom a source knows under `personId`: the same at every box, and again when they return. `returnedAt`: another one, for somebody
- * whose account was removed.
+ * Id of the user whom a source knows under `personId`: the same at every box, and again when they return. `returnedAt`: another one, for a
+ * user whose account was removed.
  */
 export const userIdOf = (source: SourceName, personId: string, returnedAt?: number): UserId => {
   const hash = createHash("sha256")

@@ -22,6 +22,7 @@ export interface ChangedPerson {
   readonly isNew: boolean;
 }
 
+/** Comparison of one run: gathers the changed people and the problems while the source is read. */
 export class Comparison {
   readonly changed: ChangedPerson[] = [];
   readonly problems: PersonProblem[] = [];
@@ -31,7 +32,7 @@ export class Comparison {
   /** Ids of the people whom the source has. */
   readonly #seen = new Set<string>();
   readonly #disabled = new Set<string>();
-  /** Rows by login and by card, for what stands twice. */
+  /** Rows by login and by card, for what appears twice. */
   readonly #rows = new Map<string, string>();
 
   constructor(known: ReadonlyMap<string, KnownPerson>, digestOf: (person: FoundPerson) => string) {
@@ -55,7 +56,7 @@ export class Comparison {
     if (!known || known.isGone || known.digest !== digest) this.changed.push({ person: unique, digest, isNew: !known });
   }
 
-  /** A card that stands twice belongs to the first who has it. */
+  /** Keeps only a person's own cards: one that appears twice belongs to the first who has it. */
   #withOwnCards(person: FoundPerson): FoundPerson {
     if (!person.cards || person.cards.length === 0) return person;
     const cards = person.cards.filter((card) => {

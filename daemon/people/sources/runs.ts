@@ -1,5 +1,5 @@
-// Reads sources of people: when they are due, when somebody asks, or only to say what would happen. Many people are handed over at a time,
-// behind what people at printers and pages ask.
+// Reads sources of people: when they are due, when an operator asks, or only to say what would happen. Many people are handed over at a
+// time, behind what people at printers and pages ask.
 import { createHash } from "node:crypto";
 import type { Accounting } from "../../accounting.ts";
 import type { Actor } from "../../domain/actor.ts";
@@ -185,7 +185,7 @@ export class SourceRuns {
     return { run, ended };
   }
 
-  /** Never rejects: what went wrong stands in the run. */
+  /** Carries a run out. Never rejects: what went wrong is recorded in the run. */
   async #carryOut(source: Source, run: SourceRun, request: RunRequest): Promise<void> {
     const { accounting, log } = this.#deps;
     const end = (result: RunResult): Promise<unknown> =>
@@ -217,7 +217,7 @@ export class SourceRuns {
     };
     const total = changed.length + (waits ? 0 : leaving.length);
     const act = { by, source: source.name, run: run.run };
-    // First who left: a login or card of theirs is free for whoever comes.
+    // Leavers go first: a login or card of theirs is then free for a newcomer.
     if (!waits) await together(leaving, async ({ user }) => void ((await this.#leave(act, user)) && count("left")));
     const back = new Set(changed.map(({ person }) => person.id));
     const before = known.entries().flatMap(([id, person]) => (person.isLeaving && !back.has(id) ? [person] : []));
@@ -280,7 +280,7 @@ export class SourceRuns {
     }
   }
 
-  /** Hash of all that a source gives of a person. Cards stand in it as they are stored: a copy of the store reveals no number. */
+  /** Hash of all that a source gives of a person. Cards go into it as they are stored: a copy of the store reveals no number. */
   #digest({ login, fields, cards, code, pin, credit }: FoundPerson): string {
     const { secrets } = this.#deps;
     const given: unknown[] = [login, fields, cards?.map((card) => secrets.cardIndex(card)), code && secrets.codeIndex(code)];

@@ -28,7 +28,7 @@ export interface PersonProblem {
 }
 
 export interface CheckedPerson {
-  /** Absent: without a login or an id nobody can be told from others. */
+  /** Absent: without a login or an id a person cannot be told from others. */
   readonly person?: FoundPerson;
   readonly problems: readonly PersonProblem[];
 }

@@ -15,7 +15,7 @@ const directoryProblems = [
 const listProblems = [
   ...(["file-missing", "list-empty", "list-old-excel", "list-damaged", "list-no-list", "list-too-large", "list-no-login"] as const),
 ] as const;
-/** Problems of a run: nobody was read, or its box stopped. */
+/** Problems of a run: no person was read, or its box stopped. */
 const runProblems = ["nobody-found", "broken-off"] as const;
 
 export const sourceProblems = [...directoryProblems, ...listProblems, ...runProblems] as const;
@@ -29,6 +29,7 @@ export interface SourceProblem {
   readonly marker?: string;
 }
 
+/** Says whether an outcome is a problem of a source. */
 export const isSourceProblem = (value: unknown): value is SourceProblem =>
   typeof value === "object" && value !== null && "problem" in value && typeof value.problem === "string";
 
@@ -77,7 +78,7 @@ export const certificateProblem = (code: string): SourceProblemCode => bySystem[
 /** Longest text of a server that is shown. */
 const longestDetail = 200;
 
-/** Problem that an error of a connection or of the package `ldapts` stands for. */
+/** Problem that an error of a connection or of the package `ldapts` means. */
 export function problemIn(error: unknown): SourceProblem {
   const { code, message = "" } = error as { readonly code?: number | string; readonly message?: string };
   const known = typeof code === "number" ? byNumber[code] : bySystem[code ?? ""];

@@ -1,9 +1,9 @@
-// Entities of a supann directory: people name theirs by its code, and the names stand in entries of their own.
+// Entities of a supann directory: people name theirs by its code, and the names are in entries of their own.
 import { type Client, EqualityFilter } from "ldapts";
 import { partsOf, valuesOf } from "./directory-entry.ts";
 import type { DirectoryOptions } from "./directory-options.ts";
 
-/** Root of the tree: entities stand beside the people, not below them. */
+/** Root of the tree: entities are beside the people, not below them. */
 const rootOf = (base: string): string => {
   const parts = partsOf(base);
   const first = parts.findIndex(([type]) => type === "dc" || type === "o");
