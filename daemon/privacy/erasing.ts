@@ -55,6 +55,7 @@ export const erasedName = "erased.json";
 
 export type ErasedList = readonly { readonly user: UserId; readonly at: number }[];
 
+/** Reads the list of erased users in a directory. A missing or damaged file is an empty list. */
 export async function readErased(directory: string): Promise<ErasedList> {
   try {
     const list = JSON.parse(await readFile(join(directory, erasedName), "utf8")) as ErasedList;
@@ -67,7 +68,7 @@ export async function readErased(directory: string): Promise<ErasedList> {
 let keeping: Promise<void> = Promise.resolve();
 
 /**
- * Adds to the list in a directory, where something is new. Somebody who came back and was erased again has the later time. One at a time: an
+ * Adds to the list in a directory, where something is new. A user who came back and was erased again has the later time. One at a time: an
  * erasure and the upkeep write the same file.
  */
 export function keepErased(directory: string, erased: ErasedList): Promise<void> {
@@ -92,7 +93,7 @@ interface RepeatParts {
   readonly log: Log;
 }
 
-/** Erases whoever the state knows again although they were erased: it was restored from an older backup. */
+/** Erases the users whom the state knows again although they were erased: it was restored from an older backup. */
 export async function repeatErasures({ data, box, accounting, log }: RepeatParts): Promise<void> {
   const by: Actor = { kind: "box", name: box };
   for (const { user: id, at } of await readErased(data)) {

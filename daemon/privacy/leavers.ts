@@ -65,7 +65,7 @@ async function findLeavers({ accounting, books, box, clock }: LeaverParts): Prom
   return found.filter((user) => isFree(user) && hasNothing(user) && hasRested(user));
 }
 
-/** Time at which the box that is away for the longest was heard last: it may print for whoever was closed since. */
+/** Time at which the box that is away for the longest was heard last: it may print for users who were closed since. */
 const lastHeard = (accounting: LeaverParts["accounting"], box: BoxId): number =>
   Math.min(
     ...accounting

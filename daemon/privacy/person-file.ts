@@ -40,7 +40,7 @@ export interface FileSettings {
 
 type Cells = readonly (string | number | undefined)[];
 
-/** Hashes of secrets serve nobody but the box. */
+/** Fields that are left out: hashes of secrets serve only the box. */
 const secretFields: ReadonlySet<string> = new Set(["password", "pin", "code", "cards", "hash", "secret", "salt", "salts", "deleted"]);
 
 /** The same for programs, without secrets, and safe inside a page. */

@@ -55,6 +55,7 @@ const againMs = 60_000;
 /** Rows read before others get their turn: some 5 ms. */
 const slice = 1_000;
 
+/** Starts the task that deletes personal data: soon after the start, regularly, and at once after an erasure. */
 export function keepPrivacy(parts: PrivacyUpkeepParts & { readonly shutdown: Shutdown }): ScheduledTask {
   const { clock, log, shutdown } = parts;
   const upkeep = new PrivacyUpkeep(parts);
@@ -76,6 +77,7 @@ export function keepPrivacy(parts: PrivacyUpkeepParts & { readonly shutdown: Shu
   return task;
 }
 
+/** Deletes the personal data that is due at this box, each time it is run. */
 export class PrivacyUpkeep {
   readonly #parts: PrivacyUpkeepParts;
 
@@ -133,7 +135,7 @@ export class PrivacyUpkeep {
     if (rows + leftovers.length + backups.length > 0) log.info("personal data was deleted", { rows, leftovers, backups });
   }
 
-  /** Tells the others that this ledger names nobody any more who was erased until then. */
+  /** Tells the others that this ledger no longer names any user who was erased until then. */
   async #confirm(erasedUpTo: number): Promise<void> {
     const { accounting, box } = this.#parts;
     const before = accounting.ask({ name: "box", id: box })?.erasedUpTo ?? 0;
