@@ -2,9 +2,11 @@
 
 export type JsonObject = Readonly<Record<string, unknown>>;
 
+/** The value if it is an object, else an empty one; an array is none. */
 export const objectIn = (value: unknown): JsonObject =>
   typeof value === "object" && value !== null && !Array.isArray(value) ? (value as JsonObject) : {};
 
+/** The value if it is a string, else an empty one. */
 export const textIn = (value: unknown): string => (typeof value === "string" ? value : "");
 
 /** {}: no JSON object. */

@@ -1,5 +1,5 @@
-// Payments on the web: leads people to a provider's page, hears its notifications, and asks it for every payment that is still open. A box that
-// does not vote has no secrets, and lets a voter do it.
+// Payments on the web: leads people to a provider's page, hears its notifications, and asks it for every payment that is still open. An
+// observer has no secrets, and lets a voter do it.
 import { join } from "node:path";
 import type { Accounting } from "../accounting.ts";
 import { type BoxId, type ContractName, creditOf, type PaymentId, paymentId, reversalOf, type UserId } from "../domain/ids.ts";
@@ -358,7 +358,7 @@ export class OnlinePayments {
     const { accounting, log, box } = this.#parts;
     if (change.doubt) log.warn("a payment is in doubt", { payment: payment.id, doubt: change.doubt });
     const changed = await accounting.propose({ name: "change-payment", by: { kind: "box", name: box }, payment: payment.id, change });
-    // Credited meanwhile, by another box.
+    // Another box may have credited it first.
     return isRefusal(changed) && changed.refused !== "no-such-thing" ? changed : undefined;
   }
 

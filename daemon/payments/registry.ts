@@ -10,5 +10,6 @@ export const paymentProviders: Readonly<Record<string, PaymentProvider>> = {
   stripe,
 };
 
+/** Finds a payment provider by the name in a contract. */
 export const providerNamed = (name: string): PaymentProvider | undefined =>
   Object.hasOwn(paymentProviders, name) ? paymentProviders[name] : undefined;
