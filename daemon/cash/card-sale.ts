@@ -38,7 +38,7 @@ export interface SoldCard {
 
 /** Time from the dispenser's relay to the number of the card. */
 export const cardMs = 15_000;
-/** A card that still lies in the slot signs nobody in for this long: its buyer reads what they bought. */
+/** Time for which a card that still lies in the slot signs no user in: its buyer reads what they bought. */
 const liesMs = 10_000;
 /** A visit that ends sooner is no longer begun with. */
 const leastMs = 20 * 60_000;
@@ -52,6 +52,7 @@ const againMs = 5_000;
 const loginDigits = 6;
 const mostDraws = 20;
 
+/** Sells the cards of one dispenser, one sale at a time. */
 export class CardSales {
   readonly #parts: CardSalesParts;
   #controls: DispenserControls | undefined;
@@ -166,7 +167,7 @@ export class CardSales {
     const card = (sale.failed ? undefined : sale.card) ?? (await this.#readCard(sale, controls, gives));
     const sold = isRefusal(card) ? card : await this.#open(sale.user, card);
     if (isRefusal(sold)) {
-      // A card that is read after this is nobody's: its price goes back.
+      // A card that is read after this belongs to no user: its price goes back.
       await this.#parts.file.change((record) => ({ ...record, card: { ...sale, failed: true } }));
       const back = await this.#pay(sale, 1);
       if (isRefusal(back)) log.warn("the price of a card that was not sold could not be paid back", { refused: back.refused });
@@ -182,7 +183,7 @@ export class CardSales {
     return amount === 0 ? undefined : accounting.propose({ name: "adjust", by, id, user, amount: money(sign * amount), reason });
   }
 
-  /** The card that came out, or why there is none. Durable when it resolves: nobody reads it a second time. */
+  /** The card that came out, or why there is none. Durable when it resolves: it is not read a second time. */
   async #readCard(sale: CardSale, controls: DispenserControls, gives: boolean): Promise<NonNullable<CardSale["card"]> | Refusal> {
     const { log, clock, secrets, file } = this.#parts;
     const number = await this.#cardOf(sale, controls, gives).catch((error: unknown) => {

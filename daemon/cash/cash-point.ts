@@ -1,4 +1,4 @@
-// A device that takes money at a terminal: its slot is open while somebody is signed in there. Each coin is on the disk before anybody hears
+// A device that takes money at a terminal: its slot is open while a user is signed in there. Each coin is on the disk before anybody hears
 // of it, and becomes credit by a command with an id of its own, once.
 import type { CashControls, CashReports, CashTaken } from "../../devices/index.ts";
 import type { Accounting } from "../accounting.ts";
@@ -17,7 +17,7 @@ export interface CashPointParts {
   readonly accounting: Pick<Accounting, "ask" | "propose">;
   readonly box: BoxId;
   readonly till: TillName;
-  /** Name of the till for people; it stands in statements. */
+  /** Name of the till for people; it appears in statements. */
   readonly title: string;
   readonly clock: Clock;
   readonly log: Log;
@@ -40,7 +40,7 @@ interface Visitor {
   readonly backAsked: () => void;
 }
 
-/** Pause before a movement is sent again that nobody answered. */
+/** Pause before a movement without an answer is sent again. */
 const againMs = 5_000;
 
 const centsToMoney = (cents: number): Money => money((cents * unit) / 100);

@@ -1,5 +1,5 @@
 // Gives coins back: the credit goes first, then the hoppers turn, and what they did not give becomes credit again. A hopper counts its coins
-// for life, so a box that was killed meanwhile knows how many came out.
+// for life, so a box that was killed while they turned knows how many came out.
 import type { Hopper } from "../../devices/index.ts";
 import type { Accounting } from "../accounting.ts";
 import type { CommandId, TillName } from "../domain/ids.ts";
@@ -34,7 +34,7 @@ export async function ordersFor(hoppers: readonly Hopper[], cents: number): Prom
   return orders;
 }
 
-/** `turns`: somebody stands there. Otherwise it is only counted what came out before. Answers how much was given. */
+/** Gives coins back, and answers how much. `turns`: the user is there. Otherwise it is only counted what came out before. */
 export async function giveCoins(
   { accounting, till, title, by, file, hoppers }: GivingBack,
   { n, user, amount, orders }: Extract<CashMovement, { kind: "back" }>,

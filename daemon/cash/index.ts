@@ -29,7 +29,7 @@ interface PaymentDevicesParts {
   readonly zone: string;
   readonly clock: Clock;
   readonly log: Log;
-  /** Name of a terminal's till, and of its vending machine. It stands in statements. */
+  /** Name of a terminal's till, and of its vending machine. It appears in statements. */
   readonly titleOf: (terminal: TerminalName, kind: "till" | "vending" | "cards") => string;
   /** Name of an account that was opened by buying a card. */
   readonly nameOf: (number: string) => string;
@@ -48,7 +48,7 @@ interface At<T> {
   readonly point: T;
 }
 
-/** Names of tills are short: they stand on receipts. */
+/** Names of tills are short: they are printed on receipts. */
 const mostLetters = 32;
 
 /** Till of a terminal's devices. */
@@ -93,7 +93,7 @@ export class PaymentDevices {
     this.#dispensers.get(device)?.point.away();
   }
 
-  /** Reason why somebody should look after this dispenser. */
+  /** Reason why this dispenser needs attention. */
   troubleOf(device: string): CardSales["trouble"] {
     return this.#dispensers.get(device)?.point.trouble;
   }
@@ -118,7 +118,7 @@ export class PaymentDevices {
     return at(this.#dispensers, terminal)?.sell(user) ?? refuse("card-not-given");
   }
 
-  /** Takes a card that comes out of a dispenser. false: somebody showed theirs. */
+  /** Takes a card that comes out of a dispenser. false: a user showed their own. */
   cardRead(terminal: TerminalName, reader: string, number: string): boolean {
     return at(this.#dispensers, terminal)?.read(reader, number) === true;
   }
