@@ -47,7 +47,7 @@ export interface ProblemDocument {
   readonly retry?: "now" | "later" | "never";
 }
 
-/** Asked again only what may be asked again: under the same key, or what changes nothing the second time. */
+/** Pauses before a request is repeated. Only safe ones are: those under the same key, or that change nothing the second time. */
 const pausesMs = [200, 800];
 /** The box answers within 2 s or says why not; calibration and backup take longer. */
 const answerTimeoutMs = 300_000;
@@ -66,6 +66,7 @@ type UntypedInput = {
   document?: Uint8Array;
 };
 
+/** Client of one box's API, over its local socket or its URL; it learns the box's currency and time zone from the answers. */
 export class Client {
   readonly #target: Target;
   readonly #language: Language;

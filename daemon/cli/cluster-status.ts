@@ -10,7 +10,7 @@ import { table } from "./table.ts";
 const startAgainMs = 120_000;
 const lookEveryMs = 250;
 
-/** Waits until the box has started again, and says how it stands then. */
+/** Waits until the box has started again, and reports the cluster's status then. */
 export async function standing(context: Context, startedAt: number, done: readonly string[]): Promise<Output> {
   const { clock } = context.io;
   const until = clock.monotonic() + startAgainMs;
@@ -28,6 +28,7 @@ export async function standing(context: Context, startedAt: number, done: readon
   return { value, lines: [...done, ...lines] };
 }
 
+/** Formats the status of a cluster: its sentence, a table of the boxes that were not removed, and the feature level. */
 export function shown({ language }: Context, cluster: ClusterView): Output {
   const here = cluster.boxes.filter(({ state }) => state !== "removed");
   const rows = here.map((box) => [

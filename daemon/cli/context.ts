@@ -71,6 +71,7 @@ export class Usage extends Error {
   override readonly name = "Usage";
 }
 
+/** Context of one run of a command: its streams, its language, and the client of the box that the global options name. */
 export class Context {
   readonly io: Io;
   readonly language: Language;
@@ -134,5 +135,6 @@ export class Context {
   }
 }
 
+/** Returns the language that an option names, or `otherwise` where it names no known one. */
 export const languageOption = (given: string | undefined, otherwise: Language): Language =>
   languages.find((language) => language === given) ?? otherwise;

@@ -7,6 +7,7 @@ import { type Language, say } from "../words/index.ts";
 import { type Cli, type Context, type Output, type RunCommand, Usage } from "./context.ts";
 import { table } from "./table.ts";
 
+/** Adds the command `import` to the parser. */
 export const importCommand = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command(
     "import [file]",
@@ -82,6 +83,7 @@ async function importAccounts(context: Context, file: string, { dryRun, ...query
   };
 }
 
+/** Reads a file named on the command line; one that cannot be read is a usage error. */
 export const documentIn = ({ language }: Context, file: string) =>
   readFile(file).catch(() => {
     throw new Usage(say(language, "cli.usage.file", { file }));

@@ -12,7 +12,7 @@ export const listed = (text: string): string[] =>
     .map((part) => part.trim())
     .filter((part) => part !== "");
 
-/** At a terminal asks each without an echo; from a pipe reads as many lines. Those that are missing are "". */
+/** Reads a line for each question: at a terminal without an echo, else from the pipe. Missing lines are "". */
 export async function linesOfInput(context: Context, questions: readonly string[]): Promise<readonly string[]> {
   const { stdin, stderr } = context.io;
   const atTerminal = stdin.isTTY === true;
@@ -32,6 +32,7 @@ export async function linesOfInput(context: Context, questions: readonly string[
   return questions.map((_, i) => read[i] ?? "");
 }
 
+/** Reads one line as {@link linesOfInput} does; an empty one is a usage error. */
 export async function firstLineOfInput(context: Context, question: string): Promise<string> {
   const [line = ""] = await linesOfInput(context, [question]);
   if (line === "") throw new Usage(say(context.language, "cli.usage.input"));

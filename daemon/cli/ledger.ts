@@ -64,7 +64,7 @@ export const ledgerCommands = (cli: Cli, run: RunCommand, language: Language): C
       .demandCommand(1, say(language, "cli.usage.verb")),
   );
 
-/** One row a line as it comes: books may be longer than memory. */
+/** Prints one row a line as it comes: the ledger may be larger than memory. */
 async function dump(context: Context): Promise<Output> {
   for await (const line of rows(context))
     await context.printSlowly(context.json ? line : described(context, JSON.parse(line) as DumpedRow));
@@ -106,7 +106,7 @@ function verified(books: StoppedBooks): Verdict {
   }
 }
 
-/** Books so broken that they do not open are a verdict too. */
+/** Turns a ledger that is too damaged to open into a verdict. */
 function brokenFromTheStart(error: unknown): Verdict {
   if (isFault(error, "data-damaged")) return { ok: false, sentence: error.message };
   throw error;
@@ -118,7 +118,7 @@ interface StoppedBooks {
   close(): void;
 }
 
-/** The books of a stopped box, read only; where a box runs, or there are none, the error it was asked for stands. */
+/** Opens the ledger of a stopped box, read only. Throws `error` again where a box runs or there is no ledger. */
 async function stoppedBooks(context: Context, error: unknown): Promise<StoppedBooks> {
   const file = join(context.data, "books.sqlite");
   if (!context.local || !isFault(error, "not-running") || !existsSync(file)) throw error;

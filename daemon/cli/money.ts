@@ -4,6 +4,7 @@ import { clearAmounts, readAmount } from "../words/format.ts";
 import { type Language, say } from "../words/index.ts";
 import { type Cli, type Context, type RunCommand, Usage } from "./context.ts";
 
+/** Adds the commands `topup` and `adjust` to the parser. */
 export const moneyCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli
     .command(
@@ -44,6 +45,7 @@ export const moneyCommands = (cli: Cli, run: RunCommand, language: Language): Cl
       }),
     );
 
+/** Adds the arguments of a command that moves money: login, amount, `--reason` and `--key`. */
 export const withReason = (y: Cli, language: Language) =>
   y
     .positional("login", { type: "string", demandOption: true })

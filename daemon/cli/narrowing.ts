@@ -4,6 +4,7 @@ import { dateOf } from "../runtime/clock.ts";
 import { type Language, say } from "../words/index.ts";
 import { type Context, Usage } from "./context.ts";
 
+/** Adds the options `--printer` and `--day` to a command. */
 export const narrowed = <T>(y: Argv<T>, language: Language) =>
   y
     .option("printer", { type: "string", requiresArg: true, describe: say(language, "cli.option.of-printer") })

@@ -108,7 +108,7 @@ const mailLines = ({ language }: Context, mails: readonly ReportMailView[]): str
     ]),
   );
 
-/** By the ending of the file's name. */
+/** Picks the format of a report by the ending of the file's name; CSV where none fits. */
 const formatOf = (file: string): ReportFormat => reportFormats.find((format) => extname(file).toLowerCase() === `.${format}`) ?? "csv";
 
 function linesOf(context: Context, report: ReportTable): string[] {

@@ -15,6 +15,7 @@ export class UnknownCertificate extends Fault {
   }
 }
 
+/** Connects by TLS. Rejects with `UnknownCertificate` unless the certificate matches `pinned` or, without a pin, a known authority. */
 export function connectSecurely(url: URL, pinned: string | undefined, timeoutMs: number): Promise<Socket> {
   const host = url.hostname.replace(/^\[|\]$/g, "");
   const name = isIP(host) === 0 ? { servername: host } : {};

@@ -18,9 +18,11 @@ const endOfInput = "\u0004";
 /** Enter, Backspace (two codes) and Escape, as keyboards send them, are keys of the pad. */
 const padKeys: Readonly<Record<string, string>> = { "\r": "#", "\n": "#", "\u007f": "*", "\b": "*", "\u001b": "*" };
 
+/** Returns the lines to print for a screen: its text, or its two lines of sixteen cells in brackets. */
 export const drawn = (screen: ScreenView, twoLines: boolean): readonly string[] =>
   twoLines ? screen.twoLines.map((line) => `[${line.padEnd(16).slice(0, 16)}]`) : screen.lines;
 
+/** Interactive view of one terminal: draws its screen and sends typed keys and card numbers to the box. */
 export class KeyboardTerminal {
   readonly #context: Context;
   readonly #terminal: string;

@@ -5,7 +5,7 @@ import { type Context, Usage } from "./context.ts";
 
 const forms = /^(?:(\d{4})-(\d\d)-(\d\d))?(?:^|[T ]|$)(?:(\d\d?):(\d\d))?$/;
 
-/** `18:00` today, `2027-01-31` to its midnight, or both. */
+/** Reads an end: `18:00` today, `2027-01-31` to its midnight, or both. */
 export function untilOf({ io, language }: Pick<Context, "io" | "language">, text: string): number {
   const [whole, year, month, day, hour, minute] = forms.exec(text.trim()) ?? [];
   if (!whole) throw new Usage(say(language, "cli.usage.until", { text }));

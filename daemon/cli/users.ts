@@ -17,9 +17,11 @@ import { untilOf } from "./until.ts";
 /** People asked for at once by `user list`: the box's own limit. */
 const pageOfUsers = 1000;
 
+/** Adds the commands `user` (also `users`) to the parser. */
 export const userCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command(["user", "users"], say(language, "cli.help.user"), (user) => userVerbs(user, run, language));
 
+/** Adds the required argument `login` to a command. */
 export const login = (y: Cli) => y.positional("login", { type: "string", demandOption: true });
 
 const userVerbs = (user: Cli, run: RunCommand, language: Language): Cli =>
@@ -315,7 +317,7 @@ function tableOf(context: Context, users: readonly UserView[]): string[] {
   return table(head, rows, ["left", "left", "right", "right"]);
 }
 
-/** By id: their logins may be others' today. */
+/** Lists closed users by id: their logins may be others' today. */
 function listedClosed(context: Context, users: readonly UserView[]): string[] {
   const { language } = context;
   if (users.length === 0) return [say(language, "cli.no-closed")];
