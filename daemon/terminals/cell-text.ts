@@ -30,6 +30,7 @@ const wide =
 
 const cells = (letter: string): number => (wide.test(letter) ? 2 : /^\p{M}+$/u.test(letter) ? 0 : 1);
 
+/** Measures a text in cells of a display. */
 export const width = (text: string): number =>
   simple.test(text) ? text.length : letters(text).reduce((sum, letter) => sum + cells(letter), 0);
 
@@ -73,6 +74,7 @@ export function wrap(text: string, most: number): string[] {
 
 /** Left in `room` cells. */
 export const left = (text: string, room: number): string => padded(cut(text, room), room, false);
+/** Cuts a text to `room` cells and aligns it on the right. */
 export const right = (text: string, room: number): string => padded(cut(text, room), room, true);
 
 function padded(text: string, most: number, before: boolean): string {

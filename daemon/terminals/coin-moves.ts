@@ -8,12 +8,14 @@ import type { Visit } from "./visit.ts";
 
 type CoinInput = InputNamed<"coin" | "give-back" | "given-back" | "copied">;
 
+/** Says whether an input is one for {@link coinMoved}: a coin, change, or copied pages. */
 export const isAboutCoins = (input: { readonly name: string }): input is CoinInput =>
   input.name === "coin" || input.name === "give-back" || input.name === "given-back" || input.name === "copied";
 
 /** The credit is being spent, or on its way: coins are given back before or afterwards. */
 const busy: ReadonlySet<StateName> = new Set<StateName>(["releasing", "stopped", "paying", "price-changed", "question", "change"]);
 
+/** Applies a coin, change or copied pages to a signed-in state, and ends its countdown. Other states stay as they are. */
 export function coinMoved(turn: Transition, state: State, input: CoinInput): State {
   const seen = state.name === "countdown" ? state.under : state;
   if (!isSignedIn(seen)) return state;
@@ -31,7 +33,7 @@ export function coinMoved(turn: Transition, state: State, input: CoinInput): Sta
   return { ...seen, visit };
 }
 
-/** A code is shown whatever stands there: it is money. */
+/** Handles the end of giving change. A code is shown whatever the screen showed before: it is money. */
 function givenBack(turn: Transition, state: State, visit: Visit, { id, code, amount }: InputNamed<"given-back">): State {
   const problem = state.name === "change" ? state.problem : undefined;
   if (code !== undefined) return { name: "change", visit, since: turn.now, code, ...defined({ amount, problem }) };

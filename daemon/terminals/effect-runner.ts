@@ -30,7 +30,7 @@ type Release = Exclude<Awaited<ReturnType<TerminalService["release"]>>, { refuse
 export class EffectRunner {
   readonly #parts: EffectRunnerParts;
   readonly #hear: (input: Input) => void;
-  /** Asked within a visit: how to tell later whether it still lasts. */
+  /** Returns, when called within a visit, a check that tells later whether this visit still lasts. */
   readonly #lasting: () => () => boolean;
   /** Short questions still open: sign-in, PIN, deletion. */
   readonly #open = new Set<Promise<void>>();

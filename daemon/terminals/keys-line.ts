@@ -6,7 +6,7 @@ import { price, type Viewer } from "./viewer.ts";
 import type { Screen, ScreenOf } from "./screen.ts";
 import { choicesOnPage } from "./states.ts";
 
-/** The list's keys where another screen stands before it. */
+/** Describes the list's keys on a screen that is shown in front of the list. */
 const listKeys = ({ jobs }: { readonly jobs: number }, { language }: Viewer): string =>
   jobs > 0 ? `   ${say(language, "keys.choose")}` : "";
 

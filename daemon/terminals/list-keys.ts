@@ -7,9 +7,11 @@ import type { State, StateNamed, TerminalKey } from "./states.ts";
 import type { Transition } from "./transition.ts";
 import { choosable, choosing, chosenRows, nextPage, type Row, rowsOnPage, shownRows, toggled, type Visit } from "./visit.ts";
 
+/** Clears the choice of rows. */
 export const noneChosen = (visit: Visit): Visit => choosing(visit, () => false);
 const allChosen = (visit: Visit): Visit => choosing(visit, ({ chosen, job }) => chosen || !isSentTwice(job));
 
+/** Returns the state that shows the list of a visit. */
 export const listed = (visit: Visit): StateNamed<"list"> => ({ name: "list", visit });
 
 /** The page of what is chosen, where it is looked at before it is printed. */
@@ -28,6 +30,7 @@ function onlyRow({ rows, ...visit }: Visit): Row | undefined {
   return once.length > 1 ? undefined : (once[0] ?? rows[0]);
 }
 
+/** Handles a key on the list: digits choose, # opens what is chosen or the only row, * clears the choice or signs out. */
 export function pressedOnList(turn: Transition, visit: Visit, key: TerminalKey): State {
   const chosen = chosenRows(visit);
   if (key === "back") return chosen.length > 0 ? listed(noneChosen(visit)) : leaving(turn, listed(visit));
@@ -38,7 +41,7 @@ export function pressedOnList(turn: Transition, visit: Visit, key: TerminalKey):
   return only ? looked(choosing(visit, (row) => row === only)) : { ...listed(visit), unchosen: true };
 }
 
-/** The same as on a list that has just been opened: what was chosen before is not chosen now. */
+/** Handles a key as on a list that has just been opened: what was chosen before is not chosen now. */
 export const pressedAfresh = (turn: Transition, visit: Visit, key: TerminalKey): State => pressedOnList(turn, noneChosen(visit), key);
 
 function picked(visit: Visit, digit: TerminalKey): StateNamed<"list"> {

@@ -122,7 +122,7 @@ function asByCard(visit: Visit): Visit {
   return { ...visit, rows: visit.rows.map((row) => theirs.get(row.job.id) ?? { ...row, chosen: false }) };
 }
 
-/** The card shown again prints what stands here: its owner was asked, and has changed nothing since. */
+/** Says whether the card, shown again, prints what is on the screen: its owner was asked, and has changed nothing since. */
 export function takesCard(visit: Visit): boolean {
   const unchanged = visit.rows.map(({ at: _, ...row }) => ({ ...row, ticket: row.job.ticket }));
   return visit.asked !== undefined && told(visit) === told(asByCard({ ...visit, rows: unchanged }));
@@ -145,11 +145,11 @@ function shutOut(turn: Transition, state: SignedInState, problem: Problem): Stat
   return { name: "message", problem, until: turn.now + messageMs };
 }
 
-/** undefined: there is none to delete. */
+/** Returns the state that asks before jobs are deleted; undefined: there is none to delete. */
 export const asking = (turn: Transition, visit: Visit, jobs: readonly JobId[]): State | undefined =>
   jobs.length === 0 ? undefined : { name: "deleting", visit, jobs, waiting: [], since: turn.now };
 
-/** Only owners delete their documents. */
+/** Keeps the user's own jobs: only owners delete their documents. */
 export const ownOf = (visit: Visit, jobs: readonly JobId[]): readonly JobId[] => jobs.filter((job) => !rowOf(visit, job)?.job.owner);
 
 function answered(turn: Transition, state: StateNamed<"deleting">, id: number, problem = state.problem): State {

@@ -6,7 +6,7 @@ import { cardPayMs, type State } from "./states.ts";
 import type { Transition, TransitionTable } from "./transition.ts";
 import { missingFor, type Row, type Visit } from "./visit.ts";
 
-/** undefined: no card pays here, or others pay for these documents. */
+/** Begins to pay what the credit lacks by card. undefined: no card pays here, or others pay for these documents. */
 export function payingByCard(turn: Transition, visit: Visit, rows: readonly Row[]): State | undefined {
   if (!visit.cards || rows.some(({ job }) => job.owner)) return undefined;
   const amount = missingFor(visit, rows);

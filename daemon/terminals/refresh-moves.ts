@@ -5,6 +5,7 @@ import type { InputNamed, SignedInState, State } from "./states.ts";
 import type { Transition } from "./transition.ts";
 import { chosenRows, offerOf, priceOf, type Row, rowOf, sumOf, type Visit, withJobs, withPrices } from "./visit.ts";
 
+/** Returns the moves that keep a signed-in state up to date. Only the answer to the latest listing or pricing counts. */
 export function follow<S extends SignedInState>(): {
   readonly changed: (turn: Transition, state: S, input: InputNamed<"changed">) => State;
   readonly listed: (turn: Transition, state: S, input: InputNamed<"listed">) => State;
@@ -19,11 +20,12 @@ export function follow<S extends SignedInState>(): {
   };
 }
 
+/** Puts newly listed jobs and credit into a visit, and asks for their prices. */
 export function relisted(turn: Transition, visit: Visit, { jobs, automatic, userCredit, cards }: InputNamed<"listed">): Visit {
   return turn.price({ ...withJobs(visit, jobs, turn.busy()), ...defined({ automatic, userCredit, cards }) });
 }
 
-/** The state that still stands once a job has gone. */
+/** Drops jobs that have gone from a state; returns to the list where none of its jobs is left. */
 function standing(state: SignedInState): SignedInState {
   const { visit } = state;
   if ("job" in state && !rowOf(visit, state.job)) return listed(visit);

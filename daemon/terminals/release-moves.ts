@@ -30,6 +30,7 @@ import { welcome } from "./message-moves.ts";
 import type { TransitionTable, Transition } from "./transition.ts";
 import { atCheapest, bySending, isDearer, newVisit, offerOf, priceOf, type Row, type Visit, withJobs, withPrices } from "./visit.ts";
 
+/** Begins to release the orders of a visit, one after the other. */
 export const beginRun = (turn: Transition, visit: Visit, orders: readonly Order[], how: Pick<PrintRun, "byCard"> = {}): State =>
   onward(turn, visit, { person: visit.person, left: orders, ended: [], ...how });
 
@@ -143,7 +144,7 @@ function attended(turn: Transition, state: StateNamed<"releasing"> | StateNamed<
   const { visit } = state;
   const run = answer(state.run, input);
   if (!run) return state;
-  // A question would be answered by whoever comes next: the document goes on waiting.
+  // A question would be answered by the next user: the document goes on waiting.
   const isAway = away(turn, state);
   if (input.name === "failed" && !isAway) {
     const total = newPrice(input.problem);
@@ -161,7 +162,7 @@ function attended(turn: Transition, state: StateNamed<"releasing"> | StateNamed<
   return isAway ? onwardAlone(turn, state, run) : { name: "releasing", visit, run };
 }
 
-/** Delivery says when a printer has stood still long enough to ask. */
+/** Says whether the user may stop a print. Delivery decides when a printer has been stopped long enough to ask. */
 export const mayStop = (run: PrintRun): boolean => run.current?.progress?.mayStop ?? false;
 
 /** Says whether a stopped printer's terminal was left alone for so long that the next key may be anybody's. */

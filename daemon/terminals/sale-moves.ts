@@ -1,4 +1,4 @@
-// Moves of somebody without an account who buys a card: coins fall in, one key says yes, and the card that comes out is theirs. PURE.
+// Moves of a visitor without an account who buys a card: coins fall in, one key says yes, and the card that comes out is theirs. PURE.
 import { money } from "../domain/money.ts";
 import type { SignedInState, State, StateNamed } from "./states.ts";
 import type { Transition, TransitionTable } from "./transition.ts";
@@ -10,6 +10,7 @@ const paidIn = ({ visit }: Sale): number => visit.coins?.amount ?? 0;
 /** A free card costs a coin, too: it is the first credit. Else one key would empty the dispenser. */
 export const isCovered = (sale: Sale): boolean => paidIn(sale) > 0 && paidIn(sale) >= sale.price;
 
+/** Says whether a state is the sale of a card. */
 export const isSale = (state: SignedInState): state is Sale => state.name === "card-sale";
 
 /** Says whether a card that is shown now has to wait: it would leave money behind, or be taken for the one that comes. */

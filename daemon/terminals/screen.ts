@@ -147,7 +147,7 @@ export type Screen =
       /** The same card again says yes, too. */
       readonly takesCard?: true;
     } & Header)
-  /** `now`: what stands where nothing is typed. */
+  /** Field for the number of copies. `now`: the number that holds where nothing is typed. */
   | ({ readonly state: "copies"; readonly title: string; readonly now: number; readonly digits: string } & Header)
   /** The first page to be printed; with `from`, the last one. */
   | ({ readonly state: "pages"; readonly title: string; readonly now: number; readonly digits: string; readonly from?: number } & Header)

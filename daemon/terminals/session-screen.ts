@@ -182,7 +182,7 @@ function headerOf(visit: Visit, rows: readonly Row[]): Header {
   return { person: visit.person.name, ...defined({ credit, coins: visit.coins, cards: visit.cards, copied: visit.copied }) };
 }
 
-/** Another's document stands under its owner's name. */
+/** Returns the title of a row; another user's document has its owner's name in front. */
 const titleOf = (person: Person, { job: { owner, title } }: Row): string =>
   owner ? `${owner.name} · ${titleFor(person, title)}` : titleFor(person, title);
 

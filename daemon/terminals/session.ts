@@ -3,7 +3,7 @@
 //
 //   idle ──card──▶ checking ──known──▶ (pin ──#──▶ checking-pin) ──▶ opening ──listed, priced──▶ list
 //   idle ──login──▶ checking ──known──▶ opening: a password is the whole proof
-//   idle ──identify──▶ identify, which does what idle does and ends by itself: nobody's visit is disturbed
+//   idle ──identify──▶ identify, which does what idle does and ends by itself: no visit is disturbed
 //   idle ──digit─▶ code ──#──▶ checking                                └─ automatic release ──▶ releasing, or where it costs less
 //                                                                         elsewhere job or basket, until # or the same card again
 //   opening ──the copier asks──▶ copy-activity: a digit for an activity ▶ list · * ▶ list, without copies
@@ -81,6 +81,7 @@ const table: TransitionTable = {
 /** Screens where digits and # lead to the list or to the page of a document, never to paper. */
 const besideList: ReadonlySet<StateName> = new Set<StateName>(["told", "list", "notice", "result"]);
 
+/** Creates the idle session of a terminal beside these printers. */
 export const newSession = (terminal: TerminalName, printers: readonly PrinterName[]): Session => ({
   terminal,
   printers,
@@ -89,6 +90,7 @@ export const newSession = (terminal: TerminalName, printers: readonly PrinterNam
   next: 1,
 });
 
+/** Applies one input to a session; returns the next session and the effects to run. */
 export function step(session: Session, input: Input, now: number): { readonly session: Session; readonly effects: readonly Effect[] } {
   const turn = new Transition(input.name === "tick" ? unset(session) : session, now);
   if (input.name === "card") return cardRead(turn, input.number);

@@ -12,6 +12,7 @@ import {
 } from "./states.ts";
 import { idle, type TransitionTable, type Transition } from "./transition.ts";
 
+/** Says whether a key is one of 0 to 9. */
 export const isDigit = (key: TerminalKey): boolean => key !== "enter" && key !== "back";
 
 const message = (turn: Transition, problem: Problem): State => ({ name: "message", problem, until: turn.now + messageMs });

@@ -83,7 +83,7 @@ export interface CurrentOrder {
 export type State =
   // No user is signed in.
   | { readonly name: "idle" }
-  /** A client asked where its queue's printers stand. */
+  /** A client asked where its queue's printers are. */
   | { readonly name: "identify"; readonly queue: QueueName; readonly until: number }
   | { readonly name: "code"; readonly digits: string; readonly touchedAt: number }
   /** `whole`: what was shown proves the person, PIN or no PIN. */
@@ -125,7 +125,7 @@ export type SignedInState =
       readonly problem?: Problem;
     }
   | { readonly name: "basket"; readonly visit: Visit }
-  /** Change is coming; then the code that stands for the rest. */
+  /** Change is coming; then the code for the rest. */
   | {
       readonly name: "change";
       readonly visit: Visit;
@@ -187,6 +187,7 @@ export type SignedInState =
     }
   | { readonly name: "result"; readonly visit: Visit; readonly run: PrintRun; readonly since: number; readonly automatic: boolean };
 
+/** Says whether a state belongs to a visit. */
 export const isSignedIn = (state: State): state is SignedInState => "visit" in state;
 
 export type StateName = State["name"];
@@ -277,7 +278,7 @@ export type Effect =
       readonly field?: string;
     }
   | { readonly name: "release"; readonly id: number; readonly order: Order; readonly person: Person }
-  /** Told without an attempt: the terminal knew the price and the credit. */
+  /** Reports a refusal without an attempt to release: the terminal knew the price and the credit. */
   | { readonly name: "refused"; readonly job: JobId; readonly printer: PrinterName; readonly refusal: Refusal; readonly person: Person }
   | { readonly name: "stop"; readonly release: number }
   /** The user who watched this release has left. */
@@ -305,7 +306,7 @@ export interface Session {
   readonly next: number;
   /** The card read last, when it was last read, and whether it was seen to lie on its reader: readers repeat themselves. */
   readonly card?: { readonly number: string; readonly at: number; readonly lies: boolean };
-  /** A card was shown again where its owner was asked: to just what stood there. */
+  /** A card was shown again where its owner was asked: to just what the screen showed. */
   readonly yes?: { readonly person: UserId; readonly to: string };
   /** Keys pressed while the box looked something up: they belong to the screen that follows. */
   readonly ahead?: readonly TerminalKey[];
@@ -319,6 +320,7 @@ export const countdownMs = 10_000;
 const moreTimes = 3;
 /** Longer where a copier is open: people turn the pages of a book on its glass, and touch no key. */
 export const quietFor = ({ person, copied }: Visit): number => (person.moreTime || copied ? moreTimes : 1) * quietMs;
+/** Returns the length of a visit's countdown in milliseconds: longer for a user who needs more time. */
 export const countdownFor = ({ person }: Visit): number => (person.moreTime ? moreTimes : 1) * countdownMs;
 /** A code or PIN begun and left lying is forgotten. */
 export const entryMs = 20_000;

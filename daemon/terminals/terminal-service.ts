@@ -33,7 +33,7 @@ export interface TerminalService {
   /** Signs in by card. Wrong tries of the user and of the place are counted before it answers. */
   signInByCard(number: string, place: TerminalName): Promise<User | Refusal>;
   signInByCode(code: string, place: TerminalName): Promise<User | Refusal>;
-  /** With the person's password or PIN: the whole proof. */
+  /** Signs a user in by login and password or PIN, which is the whole proof. */
   signInByLogin(login: string, secret: string, place: TerminalName): Promise<User | Refusal>;
   checkPin(user: UserId, pin: string, place: TerminalName): Promise<User | Refusal>;
   /** Held jobs of the queues that print at one of the terminal's printers: the user's own, and those of others that they may release. */
@@ -53,7 +53,7 @@ export interface TerminalService {
   messages(user: UserId): readonly Message[];
   confirmMessage(user: UserId, message: string, by: Actor): Promise<unknown>;
   userCredit(user: UserId): CreditView | undefined;
-  /** `said`: an answer about the document, kept with it first. `at`: who stands where. */
+  /** Releases a job. `said`: an answer about the document, kept with it first. `at`: the terminal and its user. */
   release(
     request: ReleaseRequest & { readonly said?: JobAnswer; readonly at: { readonly terminal: TerminalName; readonly user: UserId } },
   ): Promise<Refusal | Pick<RunningRelease, "done" | "follow" | "leave" | "stop">>;

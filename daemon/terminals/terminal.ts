@@ -54,9 +54,10 @@ const togetherMs = 100;
 /** States in which a payment by card may still be spent. */
 const prints: ReadonlySet<Session["state"]["name"]> = new Set(["releasing", "stopped", "price-changed", "question", "countdown"] as const);
 
+/** Creates a terminal: a session with its timer, its effects and its screen. */
 export const createTerminal = (parts: TerminalParts): TerminalHandle => new Shell(parts);
 
-/** `0` to `9`, `#` or Enter, `*`, Backspace or Escape; undefined: no key of a terminal. */
+/** Reads the name of a key: `0` to `9`, `#` or Enter, `*`, Backspace or Escape; undefined: no key of a terminal. */
 export function terminalKey(name: string): TerminalKey | undefined {
   if (/^[0-9]$/.test(name)) return name as TerminalKey;
   if (name === "#" || name === "Enter") return "enter";

@@ -122,7 +122,7 @@ function drawn(screen: Screen, reader: Viewer): string[] {
   }
 }
 
-/** Code that stands for what no coins could be given. */
+/** Text of the screen for change, with the code for what could not be given in coins. */
 export const changeText = ({ code, amount, problem }: ScreenOf<"change">, reader: Viewer): string => {
   const change =
     code === undefined || amount === undefined
@@ -131,7 +131,7 @@ export const changeText = ({ code, amount, problem }: ScreenOf<"change">, reader
   return problem ? `${problemText(reader, problem)} ${change}` : change;
 };
 
-/** Text for somebody who buys a card. */
+/** Text of the screen that sells a card. */
 export function saleText({ price: total, busy, ready, login, balance }: ScreenOf<"card-sale">, reader: Viewer): string {
   const { language } = reader;
   if (busy) return say(language, "screen.card-sale.busy");

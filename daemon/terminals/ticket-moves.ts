@@ -64,7 +64,7 @@ function typedOn(digits: string, key: TerminalKey, most: number): string | undef
   return key === "back" && digits !== "" ? digits.slice(0, -1) : undefined;
 }
 
-/** From one page to another, whichever was typed first. */
+/** Limits a ticket to the pages between two numbers, whichever was typed first. */
 function only({ pageRanges: _, ...ticket }: Ticket, one: number, other: number, last: number): Ticket {
   const range = [Math.min(one, other), Math.max(one, other)] as const;
   return range[0] === 1 && range[1] === last ? ticket : { ...ticket, pageRanges: [range] };
@@ -102,6 +102,7 @@ const layoutsInTurn: readonly PageLayout[] = ["1", "2", "4", "booklet"];
 /** The next one; of what is not among them, the first. */
 const after = <Choice>(all: readonly Choice[], now: Choice): Choice => all[(all.indexOf(now) + 1) % all.length] ?? now;
 
+/** Counts the pages of a row's document; 0 while they are not known. */
 export const pagesIn = (row: Row): number => row.job.document?.facts?.pages.length ?? 0;
 
 /** Says whether there are pages to choose from, or to lay beside each other. */

@@ -26,6 +26,7 @@ type EffectRequest<E = Effect> = E extends { readonly id: number } ? Omit<E, "id
 
 export const idle: State = { name: "idle" };
 
+/** Collector of what one input causes: its effects with their numbers, the prints in the background, and keys typed ahead. */
 export class Transition {
   readonly now: number;
   readonly effects: Effect[] = [];
@@ -73,7 +74,7 @@ export class Transition {
     return this.fetch({ name: "opening", visit: newVisit(person, this.now), since: this.now, automatic: person.release !== "manual" });
   }
 
-  /** Begins the visit of somebody who buys a card: there is nothing to list. */
+  /** Begins the visit of a card's buyer: there is nothing to list. */
   openSale(person: Person, price: Money, paid: Money): State {
     this.tell({ name: "signed-in", user: person.id });
     const visit = newVisit(person, this.now);

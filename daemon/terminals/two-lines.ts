@@ -29,7 +29,7 @@ export const padColumns = 16;
 
 export type TwoLines = readonly [string, string];
 
-/** At least one page. The first says where you are and what the keys do. */
+/** Draws a screen as at least one page. The first says where the user is and what the keys do. */
 export function twoLinePages(screen: Screen, reader: Viewer): readonly TwoLines[] {
   const pages = drawn(screen, reader).map(([first, second]): TwoLines => [fitted(first), fitted(second)]);
   return pages.length > 0 ? pages : [["", ""]];

@@ -27,7 +27,7 @@ export const unlockingMoves: TransitionTable<"secret"> = {
       const { visit, job } = state;
       if (id !== state.waiting) return state;
       const isDocument = rowOf(visit, job)?.job.pin === undefined;
-      // An open copy stands in a document's place: the list knows it.
+      // An open copy replaces a locked document: the list knows it.
       return turn.fetch(isDocument ? { name: "list", visit } : { name: "job", visit, job });
     },
     failed: (turn, state, { id, problem }) => (id === state.waiting ? { ...askedFor(state.visit, state.job, turn.now), problem } : state),

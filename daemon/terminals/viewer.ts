@@ -23,8 +23,10 @@ export interface Viewer {
   readonly printerName?: (printer: string) => string;
 }
 
+/** Returns the name of a printer as users read it, made legible. */
 export const printerText = ({ printerName }: Viewer, printer = ""): string => legible(printerName?.(printer) ?? printer);
 
+/** Formats an amount in the viewer's language and currency. */
 export const price = ({ language, currency }: Viewer, amount: Money): string => formatMoney(language, amount, currency);
 
 /** Text of a problem. At a terminal a card, a code or a PIN was not recognised, where a page speaks of login and password. */
@@ -33,18 +35,21 @@ export function problemText({ language, currency, zone }: Viewer, problem: Probl
   return problem.refused === "sign-in-failed" ? say(language, "screen.not-recognised") : sentence(language, problem, currency, zone);
 }
 
+/** Returns the title of a document made legible, or the word for an untitled one. */
 export const titleText = ({ language }: Viewer, title: string): string => legible(title) || say(language, "screen.untitled");
 
+/** Returns the sentence of a notification in the viewer's language. */
 export const messageText = (reader: Viewer, message: Message): string =>
   messageSentence(reader.language, message, reader.currency, titleText(reader, message.title ?? ""));
 
+/** Names a page layout: the word for a booklet, else the layout's own value. */
 export const layoutText = ({ language }: Viewer, layout: PageLayout): string =>
   layout === "booklet" ? say(language, "ticket.layout.booklet") : layout;
 
 /** Dots for typed digits, which are never shown. */
 export const dots = (count: number): string => "•".repeat(count);
 
-/** In words where we have them, else the printer's own keyword. */
+/** Says why a printer stopped: in words where there is a translation, else by the printer's own keyword. */
 export const reasonsText = ({ language }: Viewer, reasons: readonly string[]): string => standstillSentence(language, reasons.map(legible));
 
 /** Reason why nothing came out at a printer, where it has a translation; "" else. */
@@ -102,9 +107,11 @@ export const unknownOf = (ended: readonly EndedView[]): number => ended.filter(i
 export const knownRefund = (ended: readonly EndedView[]): Money =>
   money(ended.reduce((sum, each) => sum + (each.waits || isUnknown(each) ? 0 : (each.refunded ?? 0)), 0));
 
+/** Says whether the box cannot tell what came out of a job that no longer waits. */
 export const isUnknown = ({ review, waits, impressions = 0 }: EndedView): boolean =>
   !waits && (review === "printer-lost" || review === "stopped-without-count" || (review === "may-come-out" && impressions === 0));
 
+/** Says why a charge is to be reviewed; "" where it is not, or the reason has no sentence. */
 export const reviewText = ({ language }: Viewer, review: string | undefined): string =>
   review === undefined ? "" : (reviewSentence(language, review) ?? "");
 

@@ -121,6 +121,7 @@ export const mostRows = 100;
 /** A keypad has nine digits for rows; the ninth turns the page where they are too few. */
 export const rowsOnPage = 9;
 
+/** Creates the visit of a user who just signed in, without rows yet. */
 export const newVisit = (person: Person, now: number): Visit => ({ person, touchedAt: now, rows: [], unlisted: 0, from: 0 });
 
 /**
@@ -150,6 +151,7 @@ export function withJobs(visit: Visit, jobs: readonly ListedJob[], busy: Readonl
 export const asks = (visit: Visit, printers: readonly PrinterName[]): Ask[] =>
   visit.rows.flatMap(({ job, ticket }) => printers.map((printer) => ({ job: job.id, printer, ticket })));
 
+/** Replaces the offers of every row, and the printer elsewhere that is proposed for it. */
 export function withPrices(visit: Visit, priced: readonly PricedOffer[], elsewhere: ReadonlyMap<JobId, OtherPrinter> = new Map()): Visit {
   const byJob = Map.groupBy(priced, ({ job }) => job);
   const withOffers = ({ elsewhere: _, ...row }: Row): Row => {
@@ -165,6 +167,7 @@ export const offerOf = (row: Row): PrinterOffer | undefined =>
     ? (row.offers.find(({ answer }) => !isRefusal(answer)) ?? row.offers[0])
     : row.offers.find(({ printer }) => printer === row.at);
 
+/** Returns the quote of a row; undefined while there is none, or where it is refused. */
 export function priceOf(row: Row): Quote | undefined {
   const answer = offerOf(row)?.answer;
   return answer === undefined || isRefusal(answer) ? undefined : answer;
@@ -232,18 +235,21 @@ export function refusalOf(row: Row): Refusal | undefined {
   return isRefusal(answer) ? answer : undefined;
 }
 
+/** Finds the row of a job in a visit. */
 export const rowOf = (visit: Visit, job: JobId): Row | undefined => visit.rows.find((row) => row.job.id === job);
+/** Returns the rows that the user has chosen. */
 export const chosenRows = (visit: Visit): Row[] => visit.rows.filter((row) => row.chosen);
 
 /** Rows that "all" would still choose: without those sent twice, so that no user pays twice by accident. */
 export const choosable = (visit: Visit): Row[] => visit.rows.filter((row) => !row.chosen && !isSentTwice(row.job));
 
+/** Adds up the prices of rows; a row without a price counts as 0. */
 export const sumOf = (rows: readonly Row[]): Money => money(rows.reduce((sum, row) => sum + (priceOf(row)?.total ?? 0), 0));
 
 /** Credit that the user may still spend; undefined: unlimited, or not known. */
 export const limitOf = (visit: Visit): Money | undefined => (visit.userCredit?.limited ? visit.userCredit.spendable : undefined);
 
-/** The same of whoever pays for a row. */
+/** Credit that the payer of a row may still spend: its owner, else the signed-in user. */
 const payingLimit = (visit: Visit, { job: { owner } }: Row): Money | undefined => (owner ? owner.limit : limitOf(visit));
 
 /** Amount that those who pay for these rows lack. */
@@ -280,7 +286,9 @@ const changed = (visit: Visit, job: JobId, change: (row: Row) => Row): Visit => 
   rows: visit.rows.map((row) => (row.job.id === job ? change(row) : row)),
 });
 
+/** Chooses a job's row, or takes the choice back. */
 export const toggled = (visit: Visit, job: JobId): Visit => changed(visit, job, (row) => ({ ...row, chosen: !row.chosen }));
+/** Chooses exactly the rows for which `chosen` holds. */
 export const choosing = (visit: Visit, chosen: (row: Row) => boolean): Visit => ({
   ...visit,
   rows: visit.rows.map((row) => ({ ...row, chosen: chosen(row) })),
@@ -304,7 +312,9 @@ export function atNextPrinter(visit: Visit, jobs: readonly JobId[], printers: re
 
 /** Number of rows on a page: with more than nine, the ninth key turns it. */
 export const pageLength = (visit: Visit): number => (visit.rows.length > rowsOnPage ? rowsOnPage - 1 : rowsOnPage);
+/** Returns the rows of the list's current page. */
 export const shownRows = (visit: Visit): Row[] => visit.rows.slice(visit.from, visit.from + pageLength(visit));
+/** Turns to the next page of the list; after the last comes the first. */
 export const nextPage = (visit: Visit): Visit => {
   const from = visit.from + pageLength(visit);
   return { ...visit, from: from < visit.rows.length ? from : 0 };
