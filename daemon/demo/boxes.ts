@@ -29,6 +29,7 @@ export function bringEtcd(tell: PrintLine): void {
   fetchEtcd(folder);
 }
 
+/** Starts the three boxes, each in a folder of `data`. If one fails to start, all are stopped. */
 export async function startBoxes(data: string, tell: PrintLine): Promise<Boxes> {
   const paper = join(data, "paper");
   mkdirSync(paper);

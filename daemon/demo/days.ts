@@ -37,7 +37,7 @@ export interface Payment {
   readonly correction?: true;
 }
 
-/** A printer stood still, or the box was off, until then. */
+/** A printer was stopped, or the box was off, until then. */
 export interface PastAlert extends AlertFacts {
   readonly what: "stood";
   readonly at: number;
@@ -66,7 +66,7 @@ const [zone, earlierShare] = ["Europe/Paris", 0.35] as const;
 const isHoliday = (at: number): boolean => holidays.some(([first, last]) => isBetween(dateAt(at, zone).slice(5), first, last));
 const isBetween = (day: string, first: string, last: string): boolean => day >= first && day <= last;
 
-/** From Sunday: a full day's share. Wednesday afternoon and Saturday afternoon are free. */
+/** Share of a full day's jobs for each weekday, from Sunday. Wednesday afternoon and Saturday afternoon are free. */
 const shareOf = [0, 0.95, 1.1, 0.6, 1.15, 1, 0.2] as const;
 const jobsOnAFullDay = 26;
 /** Before class, the breaks, and the rush before the afternoon. */
@@ -143,7 +143,7 @@ const welcome = (at: number): Payment[] =>
     .filter(({ role }) => role === "pupil")
     .map(({ login }, place) => ({ what: "paid", at: at + place * minuteMs, login, amount: 100_000, reason: "Caisse : rentrée" }));
 
-/** On every other school day a pupil brings a euro before class. */
+/** Invents payments at the cash desk: on about every other school day a pupil brings a euro before class. */
 function atTheDesk(midnight: number, weekday: number, isFree: (back: number) => boolean): Payment[] {
   const chance = chanceFrom(7);
   const pupils = members.filter(({ role }) => role === "pupil");

@@ -45,7 +45,7 @@ export interface LifeParts {
   readonly uriOf: (printer: SchoolPrinter) => string;
 }
 
-/** Number of prints after which somebody copies something as well. */
+/** Number of prints after which a user copies something as well. */
 const copiedEvery = 6;
 const minuteMs = 60_000;
 const hourMs = 60 * minuteMs;
@@ -65,8 +65,10 @@ const paidIn = 50_000;
 /** Duration of one side, and of the longest job. */
 const [sideMs, longestMs] = [2_500, 2 * minuteMs];
 
+/** Returns the time at which the invented history begins: a day before its first school day. */
 export const begunBefore = (midnight: number): number => midnight - (daysBack + 1) * dayMs;
 
+/** Sets up the school, enrols its users, and plays their acts day by day up to now. */
 export async function live(parts: LifeParts): Promise<void> {
   const { now, midnight, weekday, holidaysOf } = parts;
   await furnish(parts);

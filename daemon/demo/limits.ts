@@ -38,6 +38,7 @@ const rules: readonly Rule[] = [
   },
 ];
 
+/** Sets the school's quotas, the rights of pupils and teachers, and the print rules. */
 export async function limitSchool(past: Pick<Past, "must">, at: number, by: Actor): Promise<void> {
   for (const quota of quotas) await past.must(at, { name: "set-quota", by, quota: { ...quota, zone } });
   const pupils = { print: true, "print-color": true, copy: true, "copy-color": false, "scan-mail": true, fax: false };

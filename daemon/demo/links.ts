@@ -18,6 +18,7 @@ export async function openScreen(box: DemoBox): Promise<string> {
   return address;
 }
 
+/** Prints the addresses of the demonstration's pages, with the logins that open them. */
 export function tellLinks(
   box: DemoBox,
   { screen, password, onNetwork }: { screen: string; password: string; onNetwork: boolean },

@@ -18,7 +18,7 @@ type SuccessfulOutcome<N extends CommandName> = Exclude<Outcome<N>, { readonly r
 export interface Past extends AsyncDisposable {
   readonly box: BoxId;
   readonly secrets: Pick<Secrets, "cardIndex" | "codeIndex" | "hashSecret">;
-  /** Told one after the other without waiting, commands are decided in that order. */
+  /** Decides a command at a time of the past. Commands that are sent without waiting are decided in the order of sending. */
   tell<N extends CommandName>(at: number, command: Command<N>): Promise<Outcome<N>>;
   /** Throws where it is refused. */
   must<N extends CommandName>(at: number, command: Command<N>): Promise<SuccessfulOutcome<N>>;
@@ -29,7 +29,7 @@ interface DatedCommand {
   readonly command: Command;
 }
 
-/** In a new data directory, from `begun` on. */
+/** Opens a box of the past in a new data directory; its history starts at `begun`. */
 export async function openPast(data: string, begun: number, { clock, random }: { clock: Clock; random: Random }): Promise<Past> {
   const directory = join(data, "store");
   await makeDirectory(directory);

@@ -11,7 +11,7 @@ export const groupOf = { pupil: "élèves", teacher: "professeurs", office: "adm
 export interface Member {
   readonly login: string;
   readonly name: string;
-  /** On their card in the strip. */
+  /** Short name on the member's card in the strip. */
   readonly short: string;
   readonly department: string;
   readonly role: Role;
@@ -94,7 +94,7 @@ export const ableTo = ({ query }: SchoolPrinter, askedAt: number): Capabilities 
   };
 };
 
-/** Copier beside the screen, whose panel stands below it. */
+/** Copier beside the screen, whose panel is shown below it. */
 export const copier = {
   name: "copieur" as CopierName,
   title: "Copieur du hall",
@@ -103,7 +103,7 @@ export const copier = {
   interface: "coin-box",
 } as const;
 
-/** In YAML, which reads JSON. */
+/** Settings of the demonstration's box, in YAML, which reads JSON. */
 export const settings = `version: 1
 box:
   name: lycee

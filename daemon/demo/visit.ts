@@ -21,7 +21,10 @@ export interface Result {
 const [login, card] = ["amelie", "25F512BA"];
 const homework = (): Uint8Array => testDocument("Quoin demo");
 
-/** `paper`: where the printer in the hall puts its pages. Nothing else of hers may wait. */
+/**
+ * Prints one document as the demonstration's user.
+ * `paper`: where the printer in the hall puts its pages. Nothing else of hers may wait.
+ */
 export async function printOnce(box: DemoBox, paper: string, tell: PrintLine): Promise<Result> {
   const before = (await box.ended()).length;
   const balanceBefore = await box.credit(login);
@@ -39,7 +42,7 @@ export async function printOnce(box: DemoBox, paper: string, tell: PrintLine): P
   return { job, impressions, color, charged, balanceBefore, balanceAfter, file };
 }
 
-/** The same document through CUPS's own client, where one is installed. */
+/** Prints the same document through CUPS's own client, where one is installed. */
 export async function printWithCups(box: DemoBox, queue: string, result: Result, tell: PrintLine): Promise<void> {
   const file = join(box.data, "homework.pdf");
   await writeFile(file, homework());

@@ -100,6 +100,6 @@ function isSocket(path: string, inode: string): boolean {
   try {
     return readlinkSync(path) === `socket:[${inode}]`;
   } catch {
-    return false; // closed meanwhile
+    return false; // already closed
   }
 }

@@ -47,13 +47,17 @@ export interface ProviderServer extends AsyncDisposable {
 
 export type ProviderHandler = (request: IncomingMessage, url: URL, body: string, server: ProviderServer) => Answer | undefined;
 
+/** Reads the whole body of a request as text. */
 export const textOf = async (request: IncomingMessage): Promise<string> => {
   const chunks: Buffer[] = [];
   for await (const chunk of request) chunks.push(chunk as Buffer);
   return Buffer.concat(chunks).toString();
 };
 
-/** `ended`: hears of each payment that somebody ended at its page. `host`: where it listens; absent: for this machine alone. */
+/**
+ * Starts a simulated provider. `ended`: hears of each payment that a payer ended at its page.
+ * `host`: where it listens; absent: for this machine alone.
+ */
 export async function startProvider(
   answer: ProviderHandler,
   ended: (payment: ProviderPayment) => Promise<void>,

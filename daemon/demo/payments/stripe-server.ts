@@ -36,6 +36,7 @@ const sessionOf = ({ reference, order, cents, end, mode = "live", refunded = 0 }
 
 const newId = (): string => uuidv7(systemClock.now(), systemRandom);
 
+/** Starts a simulated Stripe, which refuses requests without `stripeKey`. */
 export async function startStripe(
   notify?: (server: StripeServer, payment: ProviderPayment) => Promise<void>,
   host?: string,
