@@ -80,6 +80,7 @@ export function formatDuration(language: Language, ms: number): string {
   return Math.round(ms / size).toLocaleString(locales[language], { style: "unit", unit, unitDisplay: "long" });
 }
 
+/** Formats a number with the separators of a language. */
 export const formatCount = (language: Language, count: number): string => count.toLocaleString(locales[language]);
 
 /** 21.5 GB · 21,5 Go. */
@@ -110,6 +111,7 @@ function moneyFormat(language: Language, currency: string): Intl.NumberFormat {
   return made;
 }
 
+/** Returns a cached formatter of dates; without `zone` it uses the time zone of the machine that runs it. */
 export function dateFormat(language: Language, options: Intl.DateTimeFormatOptions, zone: string | undefined): Intl.DateTimeFormat {
   const key = `${language} ${JSON.stringify(options)} ${zone ?? ""}`;
   const known = dateFormats.get(key);

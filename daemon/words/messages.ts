@@ -6,7 +6,10 @@ import { formatMoney, formatTime } from "./format.ts";
 import { sentence } from "./refusals.ts";
 import { type Language, say } from "./index.ts";
 
-/** `title`: of the document, as its face writes names from strangers. `zone`: of the site; absent: of the device that says it. */
+/**
+ * Writes the sentence of a notification.
+ * `title`: of the document, as the caller writes names from strangers. `zone`: of the site; absent: of the device that says it.
+ */
 export function messageSentence(language: Language, message: Message, currency: string, title: string, zone?: string): string {
   const { event, impressions: n = 0, problem, job, credited, facts = {} } = message;
   const amounts = [message.amount, message.refunded, Number(facts["missing"] ?? 0)];

@@ -7,7 +7,10 @@ export function reasonSentence(language: Language, reason: string): string | und
   return isKey(key) ? fill(language, key, {}) : undefined;
 }
 
-/** The same of several. A printer adds keywords for programs ("printer-stopped") to the one that tells: they stand only where nothing better does. */
+/**
+ * Says several reasons of a printer in words.
+ * A printer adds keywords for programs ("printer-stopped") to the one that tells: they are shown only where no reason has a text.
+ */
 export function reasonsSentence(language: Language, reasons: readonly string[]): string {
   const inWords = reasons.flatMap((reason) => reasonSentence(language, reason) ?? []);
   const told = inWords.length > 0 ? inWords : reasons.filter((reason) => reason !== "none");

@@ -253,7 +253,9 @@ export const refusals: Readonly<Record<RefusalCode, RefusalEntry>> = {
   "upgrade-under-way": entry("upgrade-under-way", "client-error-not-possible", 409),
 };
 
+/** Returns the IPP status code of a refusal. */
 export const ippStatus = (code: RefusalCode): number => ippStatuses[refusals[code].ipp];
+/** Returns the HTTP status of a refusal. */
 export const httpStatus = (code: RefusalCode): number => refusals[code].http;
 
 /** Sentence for people. `zone` is the site's time zone, for refusals that end at a time. */

@@ -18,6 +18,7 @@ export type Values<K extends Key> = [Placeholders<Words[K]>] extends [never]
   ? []
   : [Readonly<Record<Placeholders<Words[K]>, PlaceholderValue>>];
 
+/** Returns the sentence of a key in a language; the compiler checks that its placeholders are given. */
 export function say<K extends Key>(language: Language, key: K, ...values: Values<K>): string {
   return fill(language, key, (values[0] ?? {}) as Readonly<Record<string, PlaceholderValue>>);
 }
@@ -36,6 +37,7 @@ export function fill(language: Language, key: Key, values: Readonly<Record<strin
 export const typeset = (language: Language, sentence: string): string =>
   language === "fr" ? sentence.replace(/ (?=[:;!?»])|(?<=«) /g, "\u00a0") : sentence;
 
+/** Says whether any loaded catalogue has this key. */
 export const isKey = (key: string): key is Key => Object.values(catalogues).some((catalogue) => Object.hasOwn(catalogue, key));
 
 const rules = { fr: new Intl.PluralRules("fr"), en: new Intl.PluralRules("en") };

@@ -58,6 +58,7 @@ const options: Readonly<Record<Language, Readonly<Record<string, Readonly<Record
   },
 };
 
+/** Returns the label of one choice of a setting: the setting's own, else its group's, else the value itself. */
 export function optionText(language: Language, name: string, option: string): string {
   const labels = options[language][name] ?? options[language][name.split(".")[0] ?? ""];
   return labels?.[option] ?? option;
@@ -70,7 +71,7 @@ export interface SettingText {
   readonly mustBe: string;
 }
 
-/** `bounds`: the least and the most, as a person writes them. */
+/** Describes a setting in the reader's language. `bounds`: the least and the most, as a person writes them. */
 export function settingText(
   language: Language,
   setting: DescribedSetting,

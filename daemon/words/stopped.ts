@@ -4,7 +4,7 @@ import { formatMoney } from "./format.ts";
 import { reviewSentence } from "./reasons.ts";
 import { fill, type Language } from "./say.ts";
 
-/** `printer`: as people read its name. */
+/** Says how the stopping of a job ended. `printer`: as people read its name. */
 export function stoppedSentence(
   language: Language,
   { printer, settled, deleted }: Omit<StopResult, "printer"> & { readonly printer: string },
