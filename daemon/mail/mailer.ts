@@ -106,7 +106,7 @@ export class Mailer {
 
   async #sendDue(): Promise<void> {
     await this.#ready;
-    // Mails that come meanwhile are due, too.
+    // Mails that arrive during this loop are due, too.
     for (let due = this.#due(); due; due = this.#due()) await this.#try(due);
   }
 

@@ -13,6 +13,7 @@ export interface NumberedServer extends MailServer {
 /** A server that failed is asked after the others for this time: each mail would wait for it again. */
 const avoidedMs = 5 * 60_000;
 
+/** Lists the mail servers that have an address and a sender, each with its number in the settings. */
 export const mailServers = (mail: Config["mail"]): readonly NumberedServer[] =>
   [mail, mail.second, mail.third].flatMap(({ server, port, encryption, user, password, sender = mail.sender }, i) =>
     server === undefined || sender === undefined
@@ -20,6 +21,7 @@ export const mailServers = (mail: Config["mail"]): readonly NumberedServer[] =>
       : [{ number: (i + 1) as ServerNumber, server, port, encryption, user, password, sender }],
   );
 
+/** Sender of mail through the configured servers; it remembers the last failure of each. */
 export class MailServers {
   readonly #config: Pick<Config, "mail">;
   readonly #clock: Pick<Clock, "monotonic">;
@@ -31,7 +33,7 @@ export class MailServers {
     this.#clock = clock;
   }
 
-  /** In the order of the settings, with what each one said last where it failed. */
+  /** Lists the servers in the order of the settings, each with its last answer where it failed. */
   list(): readonly { readonly number: ServerNumber; readonly server: string; readonly failure?: MailFailure }[] {
     return mailServers(this.#config.mail).map(({ number, server }) => {
       const failed = this.#failures.get(number);

@@ -40,7 +40,10 @@ const patienceMs = 20_000;
 /** A server that is off answers nothing at all: the next one has its turn soon. */
 const connectMs = 5_000;
 
-/** undefined: the server took it. `id`: the same at each try, so that mail programs show one mail where a server's answer was lost. */
+/**
+ * Hands a mail to one server; undefined: the server took it.
+ * `id`: the same at each try, so that mail programs show one mail where a server's answer was lost.
+ */
 export async function deliver(
   { server, port, encryption, user, password, sender }: MailServer,
   mail: Mail,

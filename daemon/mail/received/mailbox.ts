@@ -19,7 +19,7 @@ export async function fetchMail(
     ...{ host: server, port, secure: encryption === "tls", doSTARTTLS: encryption === "starttls", auth: { user, pass: password } },
     ...{ logger: false, connectionTimeout: patienceMs, greetingTimeout: patienceMs, socketTimeout: patienceMs },
   });
-  // Broken connections are told to whoever waits for an answer, too.
+  // A broken connection also rejects the call that waits for an answer.
   client.on("error", () => undefined);
   await client.connect();
   let handled = 0;

@@ -1,4 +1,4 @@
-// Reads a mail that somebody sent to be printed: its sender, its documents, and whether a program wrote it.
+// Reads a mail that was sent to be printed: its sender, its documents, and whether a program wrote it.
 import { hash } from "node:crypto";
 import type { AddressObject } from "mailparser";
 
@@ -23,7 +23,7 @@ export interface ReceivedMail {
   readonly from: string | undefined;
   readonly subject: string;
   readonly documents: readonly ReceivedDocument[];
-  /** Written by a program, such as an answer while somebody is away: an answer to it would go round for ever. */
+  /** True where a program wrote the mail, such as an out-of-office reply: an answer to it would go round for ever. */
   readonly isAutomatic: boolean;
 }
 
