@@ -14,16 +14,17 @@ export interface Paper {
   readonly sections: readonly PaperSection[];
 }
 
-/** Stands where only the organisation can say something. The page has a field there, to be filled in before printing. */
+/** Placeholder for what only the organisation can say. The page has a field there, to be filled in before printing. */
 export const toComplete = "………………………… (à compléter)";
 
-/** Stands where a word is enough, such as a severity. */
+/** Placeholder where a word is enough, such as a severity. */
 export const toJudge = "………";
 const blank = /…+(?: \(à compléter\))?/g;
 
 /** Text as it is printed in French: no line begins with a punctuation mark. */
 export const bound = (text: string): string => text.replace(/ (?=[?!:;»])|(?<=[«°]) /g, "\u00a0");
 
+/** Renders a paper as an HTML page, whose blanks can be filled in before printing. */
 export function paperPage({ title, sections }: Paper): string {
   return `<!doctype html>
 <html lang="fr"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>${safe(title)}</title>
