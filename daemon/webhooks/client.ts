@@ -24,6 +24,7 @@ export type PostWebhook = (url: string, secret: string, event: SignedEvent) => P
 const patienceMs = 15_000;
 const secretPrefix = "whsec_";
 
+/** Writes random bytes as the secret of a webhook: its prefix, then base64. */
 export const newWebhookSecret = (bytes: Uint8Array): string => `${secretPrefix}${Buffer.from(bytes).toString("base64")}`;
 
 /** Value of the header `webhook-signature`. `at`: seconds since 1970. */

@@ -27,14 +27,16 @@ const reportedAtOnce = 10;
 /** Rows without an event that are passed over before the position is reported. */
 const passedOver = 1_000;
 
+/** Says whether a receiver took a delivery: it answered with a status of 2xx. */
 export const isTaken = ({ status = 0 }: WebhookAnswer): boolean => status >= 200 && status < 300;
 
 /** Id of the event of a row for one receiver: the same at each box and for each try. */
 export const eventId = (hook: string, row: RowId): string => hash("sha256", `${hook} ${row}`, "base64url").slice(0, 32);
 
+/** Sender of webhooks: looks for new events at intervals, and delivers them to each receiver independently. */
 export class WebhookDeliveries {
   readonly #parts: DeliveryParts;
-  /** By receiver: a slow one keeps no other waiting. */
+  /** Running deliveries by receiver: a slow one keeps no other waiting. */
   readonly #running = new Map<string, Promise<void>>();
   #stopped = false;
   #cancel = (): void => undefined;

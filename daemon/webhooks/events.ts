@@ -14,7 +14,7 @@ export interface WebhookEvent {
 
 const moneyTypes = { charge: "charged", refund: "refunded", "top-up": "added", adjustment: "corrected" } as const;
 
-/** undefined: the row tells of neither a job nor money. Titles of documents stay here. */
+/** Turns a row of the ledger into an event. undefined: the row tells of neither a job nor money. Titles of documents stay here. */
 export function eventOf(row: Row): WebhookEvent | undefined {
   if (row.kind === "job") return { topic: "jobs", type: `job.${row.ended}`, at: row.at, data: jobData(row) };
   if (!isMoneyRow(row)) return undefined;
