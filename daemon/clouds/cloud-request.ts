@@ -52,7 +52,7 @@ export const cloudClient =
     });
   };
 
-/** undefined: longer than `most` bytes. The rest is not read. */
+/** Reads an answer as text; undefined where it is longer than `most` bytes. The rest is not read. */
 export async function textOf(answer: IncomingMessage, most: number): Promise<string | undefined> {
   const chunks: Buffer[] = [];
   let bytes = 0;

@@ -25,6 +25,7 @@ const silent = refuse("cloud-silent");
 const form = { "content-type": "application/x-www-form-urlencoded" };
 const ocs = { "ocs-apirequest": "true", accept: "application/json" };
 
+/** Creates the storage for Nextcloud, whose requests go through `client`. */
 export function nextcloud(client: CloudClient): CloudStorage {
   const asPerson = async (
     { address, login, secret }: OpenAccess,
