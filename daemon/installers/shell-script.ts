@@ -24,6 +24,7 @@ export const cupsName = (name: string): string =>
     .replaceAll(/[^\w-]+/g, "-")
     .replaceAll(/^-+|-+$/g, "")}`.slice(0, 127);
 
+/** Writes the script: it adds the queue by `lpadmin`, and removes it when it is called with `remove`. */
 export const shellScript = ({ name, uri, sentences }: PrinterScript): string => `#!/bin/sh
 # Adds a printer of Quoin to this computer. "sh quoin.sh remove" takes it away.
 set -eu
