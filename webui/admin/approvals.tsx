@@ -74,7 +74,7 @@ function Act({ act }: { readonly act: LargeActView }) {
   );
 }
 
-/** Limits that somebody asks for; 0: none. */
+/** Shows the limits that an administrator asks for; 0: none. */
 function Limits({ amount, people }: { readonly amount: number; readonly people: number }) {
   const { say, money, count } = useWords();
   const none = say("approval.no-limit");

@@ -16,6 +16,7 @@ export interface AsideControls {
   readonly addressOf: (record: string) => string;
 }
 
+/** Reads from the address which record is open or whether one is added, and returns the controls that change it. */
 export function useBeside(): AsideControls {
   const [search, setSearch] = useSearchParams();
   const changed = (open: string | undefined, adding: boolean): URLSearchParams => {
@@ -47,6 +48,7 @@ interface Props {
   readonly size?: number;
 }
 
+/** Drawer with a title, for a record or a form beside its list. */
 export function Aside({ title, opened, close, children, side = "right", size = 520 }: Props) {
   const { say } = useWords();
   return (

@@ -30,6 +30,7 @@ export const pluggedInAsked = queryOptions({
   refetchInterval: pluggingMs,
   select: ({ devices }) => devices,
 });
+/** Query of the readers' profiles, cached for each language. */
 export const readerProfilesAsked = (language: Language) =>
   queryOptions({
     queryKey: ["terminals", "reader-profiles", language],

@@ -6,7 +6,7 @@ import { State } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { Facts } from "./facts.tsx";
 
-/** `brief`: whether it works, without its numbers. */
+/** Shows the condition of the box. `brief`: whether it works, without its numbers. */
 export function BoxFacts({ status, brief = false }: { readonly status: StatusView; readonly brief?: boolean }) {
   const { say, date, language } = useWords();
   const { store, books, spool } = status;

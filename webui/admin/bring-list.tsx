@@ -5,6 +5,7 @@ import { useState } from "react";
 import { sendFile } from "../shared/send-file.ts";
 import { useWords } from "../shared/words.tsx";
 
+/** Uploads a list as plain bytes, and returns the box's answer. */
 export const sendList = (to: string, list: Blob, query: Readonly<Record<string, string>>): Promise<unknown> =>
   sendFile(new XMLHttpRequest(), `${to}?${new URLSearchParams(query)}`, list, () => undefined, {
     "content-type": "application/octet-stream",
@@ -18,6 +19,7 @@ interface Props {
   readonly drop?: string;
 }
 
+/** Area that takes a list: a dropped or chosen file, or pasted rows. */
 export function BringList({ bring, accept = ".csv,.txt,.tsv,.xlsx,text/csv", drop }: Props) {
   const { say } = useWords();
   const [isOver, setOver] = useState(false);

@@ -12,6 +12,7 @@ const dayMs = 24 * 60 * 60_000;
 /** Days before the end that count as soon, as in the box's findings. */
 const soonDays = 30;
 
+/** Shows the certificate in force: its source, names, issuer, end and fingerprint. */
 export function InForce({ view: { inForce, source } }: { readonly view: CertificateView }) {
   const { say, date } = useWords();
   if (!inForce) return <Text>{say("admin.certificate.no-tls")}</Text>;
@@ -52,6 +53,7 @@ export function InForce({ view: { inForce, source } }: { readonly view: Certific
   );
 }
 
+/** Lists the names of the box, and marks those that the certificate in force does not cover. */
 export function Names({ view: { names, local, inForce } }: { readonly view: CertificateView }) {
   const { say } = useWords();
   const missing = (name: string): boolean => inForce !== undefined && !isIn(inForce.names, name);

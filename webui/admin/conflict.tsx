@@ -29,7 +29,7 @@ export function Anew({ children }: { readonly children: (anew: () => void) => Re
   const anew = (): void =>
     void client
       .invalidateQueries()
-      // News of the change may have cut this short and asked again: until that is there, the old stands.
+      // News of the change may have cut this short and asked again: until that answer comes, the old data is cached.
       .then(() => client.refetchQueries({ fetchStatus: "fetching" }, { cancelRefetch: false }))
       .finally(() => setTurn((before) => before + 1));
   return <Fragment key={turn}>{children(anew)}</Fragment>;

@@ -9,7 +9,7 @@ import { Facts } from "./facts.tsx";
 import { Acts } from "./first-run/step.tsx";
 import { Section } from "./section.tsx";
 
-/** Shows the key until somebody says that it is written down; the box then deletes it. */
+/** Shows the key until an administrator confirms that it is written down; the box then deletes it. */
 export function RecoveryKey({ text, done = () => undefined }: { readonly text: string; readonly done?: () => void }) {
   const { say } = useWords();
   const { mutate, error, isPending } = useAct(() => ask("DELETE /api/v1/box/disk/recovery-key"), done);
@@ -31,7 +31,7 @@ export function RecoveryKey({ text, done = () => undefined }: { readonly text: s
   );
 }
 
-/** Nothing where this machine's own system looks after its disks. */
+/** Shows the encryption of the disk; nothing where this machine's own system looks after its disks. */
 export function Disk() {
   const { say } = useWords();
   const { data } = useQuery({ queryKey: ["disk"], queryFn: () => ask("GET /api/v1/box/disk") });

@@ -1,4 +1,4 @@
-// Filters of what happened, by state, printer and day, for a person's timeline and the history of jobs. They stand in the address.
+// Filters of what happened, by state, printer and day, for a person's timeline and the history of jobs. They are kept in the address.
 import { Group, Select, TextInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useSearchParams } from "wouter";
@@ -24,6 +24,7 @@ export interface FilterChoices<S extends State> {
   readonly query: { readonly state?: S; readonly printer?: string; readonly from?: number; readonly to?: number };
 }
 
+/** Reads state, printer and day from the address; returns them with their setter and the query for the API. */
 export function useFilters<S extends State>(states: readonly S[]): FilterChoices<S> {
   const [search, setSearch] = useSearchParams();
   const state = states.find((each) => each === search.get("state"));
@@ -56,6 +57,7 @@ function dayOf(day: string): { from: number; to: number } {
   return { from, to: next.getTime() };
 }
 
+/** Fields for the three filters: state, day and printer. */
 export function Filters<S extends State>({ filters }: { readonly filters: FilterChoices<S> }) {
   const { say, printerName } = useWords();
   const { data: printers = [] } = useQuery(printersAsked);

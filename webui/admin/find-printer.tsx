@@ -15,7 +15,7 @@ interface Props {
   readonly choose: (printer: FoundPrinter) => void;
 }
 
-/** Between two searches: a printer that is plugged in meanwhile is found within a minute. */
+/** Pause between two searches: a printer that is plugged in later is found within a minute. */
 const againMs = 20_000;
 const foundKey = ["found-printers"];
 
@@ -86,7 +86,7 @@ export function FindPrinter({ chosen, choose }: Props) {
   );
 }
 
-/** Asks one address. Not a form: it may stand in one. */
+/** Asks one address. It is no form, since it may be inside one. */
 function AtAddress({ found }: { readonly found: (printers: readonly FoundPrinter[]) => void }) {
   const { say } = useWords();
   const [address, setAddress] = useState("");

@@ -188,7 +188,7 @@ function Findings({ findings }: { readonly findings: readonly FindingView[] }) {
   );
 }
 
-/** With the page where it is put right, or the command that does it on the machine; else with what the box advises. */
+/** Shows a finding with the page where it is put right, or the command that does it on the machine; else with the box's advice. */
 function Finding({ finding: { level, code, subject, sentence, remedy, command } }: { readonly finding: FindingView }) {
   const { say } = useWords();
   const fix = fixOf(code, subject);

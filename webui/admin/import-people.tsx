@@ -38,6 +38,7 @@ interface PreviewedList {
 const send = (to: string, list: Blob, chosen?: Fields, from: Product = "list"): Promise<unknown> =>
   sendList(to, list, { from, ...(chosen ? { columns: chosen.map((each) => each ?? "").join(",") } : {}) });
 
+/** Drawer with the import of users. */
 export function ImportPeople({ opened, close }: { readonly opened: boolean; readonly close: () => void }) {
   const { say } = useWords();
   return (

@@ -27,6 +27,7 @@ interface Props {
 
 type Form = "release" | "assign" | "move" | "delete";
 
+/** Menu and buttons for the chosen jobs; each act opens its form in a drawer. */
 export function JobActs({ chosen, done, unclaimed = false }: Props) {
   const { say } = useWords();
   const may = usePermissions();

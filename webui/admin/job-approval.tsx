@@ -9,10 +9,11 @@ import { useWords } from "../shared/words.tsx";
 
 const approve = ({ id }: JobView) => ask("PUT /api/v1/jobs/{job}/approval", { params: { job: id } });
 
+/** Button that approves the charge of one job; absent where the job needs no review. */
 export function ApproveCharge({ job }: { readonly job: JobView }) {
   const { say } = useWords();
   const { mutate, error, isPending, isSuccess } = useAct(() => approve(job));
-  // The books, which the job is read from, may be a moment behind.
+  // The ledger, which the job is read from, may be a moment behind.
   if (isSuccess) return <Text role="status">{say("admin.review.approved")}</Text>;
   if (job.review === undefined) return null;
   return (

@@ -26,6 +26,7 @@ import { numberOf, stateLabelOf, whyOf } from "./job-words.ts";
 
 type WholeJob = JobView & JobMoney & { readonly places?: readonly JobPlace[] };
 
+/** Drawer that loads and shows the job with this number; closed without one. */
 export function JobAside({ number, close }: { readonly number: string | undefined; readonly close: () => void }) {
   const { say } = useWords();
   const { data: job, error } = useQuery({
@@ -140,7 +141,7 @@ function Charged({ amount, job }: { readonly amount: number; readonly job: Whole
   );
 }
 
-/** With their credit: what the job costs stands beside it. */
+/** Shows a job's owner with their credit, to compare with the price beside it. */
 function Owner({ login }: { readonly login: string }) {
   const { say, money } = useWords();
   const maySee = usePermissions()("people.see");
@@ -180,7 +181,7 @@ function Places({ places }: { readonly places: readonly JobPlace[] }) {
   );
 }
 
-/** At its printer, whichever box that stands beside. */
+/** Button that stops a job at its printer, whichever box drives that printer. */
 function StopJob({ job }: { readonly job: JobView }) {
   const { say } = useWords();
   const tell = useUndo();
@@ -207,6 +208,7 @@ interface DeleteProps {
   readonly focus?: boolean;
 }
 
+/** Form that deletes one job, with a reason and an undo. */
 export function DeleteJob({ job, close, focus = false }: DeleteProps) {
   const act = useJobAct([job], close);
   return <DeleteForm jobs={[job]} focus={focus} remove={(reason) => act.mutate({ act: "delete", reason, undo: undoWithinS })} {...act} />;

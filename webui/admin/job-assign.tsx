@@ -12,6 +12,7 @@ import { queuesAsked } from "./asking.ts";
 import { titleOf } from "./job-words.ts";
 import { PersonSelect } from "./person-select.tsx";
 
+/** Form that gives a waiting job to another user, with a reason. */
 export function AssignJob({ job }: { readonly job: JobView }) {
   const words = useWords();
   const { say } = words;

@@ -25,6 +25,7 @@ export type JobColumn =
   | "since"
   | "ended";
 
+/** Returns the wanted columns of a list of jobs, in the order given. */
 export function jobColumns(words: Words, addressOf: (job: string) => string, wanted: readonly JobColumn[]): Column<JobView>[] {
   const all = { ...about(words, addressOf), ...amounts(words) };
   return wanted.map((key) => all[key]);

@@ -18,6 +18,7 @@ interface Props {
   readonly focus?: boolean;
 }
 
+/** Form that asks for the reason of a deletion, and calls `remove` only with one. */
 export function DeleteForm({ jobs, remove, isPending, error, focus = false }: Props) {
   const words = useWords();
   const { say } = words;

@@ -25,7 +25,7 @@ export function JobFieldsPage() {
   );
 }
 
-/** Name in files, made of the question until somebody types another. */
+/** Name in files, made of the question until the administrator types another. */
 const nameOf = (title: string): string =>
   title
     .normalize("NFKD")
@@ -38,7 +38,7 @@ const nameOf = (title: string): string =>
 function Fields({ before }: { readonly before: readonly JobFieldView[] }) {
   const { say } = useWords();
   const [fields, setFields] = useState(before);
-  /** Saved ones come first: their names stand in the ledger. */
+  /** Number of saved fields. They come first: their names are in the ledger. */
   const [kept, setKept] = useState(before.length);
   const isNew = (i: number): boolean => i >= kept;
   const remove = (i: number): void => {

@@ -22,7 +22,7 @@ function Form({ job, paid }: { readonly job: JobView; readonly paid: number }) {
     ask("PUT /api/v1/jobs/{job}/refund", { params: { job: job.id }, body }),
   );
   const ready = amount !== undefined && amount > 0 && amount <= paid && reason.trim() !== "";
-  // The books, which the job's facts are read from, may be a moment behind.
+  // The ledger, which the job's facts are read from, may be a moment behind.
   if (data) return <Text role="status">{`${say("admin.job.given-back")}: ${money(data.givenBack)}`}</Text>;
   return (
     <form

@@ -9,6 +9,7 @@ export interface JobStateLabel {
   readonly word: string;
 }
 
+/** Returns the word and the tone of a job's state, as lists show it. */
 export function stateLabelOf({ say, away }: Pick<Words, "say" | "away">, job: JobView): JobStateLabel {
   const { held, state, problem, impressions = 0, review } = job;
   if (held) {

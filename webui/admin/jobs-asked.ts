@@ -17,7 +17,7 @@ const wanted = {
   review: { review: true },
 } as const;
 
-/** `narrow`: by filters of the history. */
+/** Queries a list of jobs. `narrow`: by filters of the history. */
 export function useJobs(which: keyof typeof wanted, narrow: FilterChoices<JobEnd>["query"] & NarrowedQuery = {}) {
   const { filter } = useView();
   const [typed] = useDebouncedValue(filter.trim().slice(0, 64), typingMs);

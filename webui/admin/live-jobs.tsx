@@ -37,7 +37,7 @@ export function LiveJobs({ which }: { readonly which: "waiting" | "printing" | "
   }, [words, addressOf, isOwned, which, mayChange]);
   // A deletion that can still be undone is told by its line at the bottom.
   const jobs = data?.jobs.filter(({ deleting }) => !deleting);
-  // One that left meanwhile is no longer chosen.
+  // A job that is no longer held is no longer chosen.
   const chosen = jobs?.filter(({ id, held }) => held && selected.has(id)) ?? [];
   if (error && !data) return <Failed error={error} again={() => void refetch()} />;
   return (

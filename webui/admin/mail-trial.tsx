@@ -11,7 +11,7 @@ import { useWords } from "../shared/words.tsx";
 const refreshMs = 10_000;
 const mostShown = 10;
 
-/** Stands inside the form of the settings, and is none itself. */
+/** Sends a trial mail through one server. It is inside the form of the settings, and is no form itself. */
 export function MailTrial({ server }: { readonly server: 1 | 2 | 3 }) {
   const { say, language } = useWords();
   const [to, setTo] = useState("");

@@ -14,12 +14,14 @@ const [leastPages, leastMoney] = [10, 10_000];
 /** Room for the marks of both axes and the days below. */
 const [left, right, bottom, top] = [44, 60, 24, 8];
 
+/** Writes a day with its weekday and month, in the reader's language. */
 export const dayName = ({ language }: Pick<Words, "language">, { day }: Pick<DayView, "day">): string =>
   // Noon in UTC is that day everywhere it is written.
   new Date(`${day}T12:00:00Z`).toLocaleDateString(language, { weekday: "long", day: "numeric", month: "long", timeZone: "UTC" });
 const dayShort = ({ language }: Words, { day }: DayView): string =>
   new Date(`${day}T12:00:00Z`).toLocaleDateString(language, { day: "numeric", month: "short", timeZone: "UTC" });
 
+/** Chart of the days, with a sentence about the chosen one and a switch to figures. */
 export function Month({ days }: { readonly days: readonly DayView[] }) {
   const words = useWords();
   const { say, money, count } = words;

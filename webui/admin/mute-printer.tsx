@@ -10,10 +10,11 @@ const languages = [
   { value: "PCL", label: "PCL 5" },
 ] as const;
 
-/** On a bare connection; of any other the box hears, or its cable tells. */
+/** Says whether a printer reports no capabilities: it is on a bare connection. Of any other the box hears, or its cable tells. */
 export const isMute = ({ uri, askedAt, formats }: PrinterView): boolean =>
   askedAt === undefined && formats !== undefined && /^(?:socket|lpd):\/\/(?!localhost\b)/.test(uri);
 
+/** Fields for format, colour and sides; each changes a parameter of the printer's URI. */
 export function MutePrinter({ uri, change }: { readonly uri: string; readonly change: (uri: string) => void }) {
   const { say } = useWords();
   if (!URL.canParse(uri)) return null;

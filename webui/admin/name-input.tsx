@@ -20,6 +20,7 @@ interface Props {
   readonly label?: string;
 }
 
+/** Field for a name; its text is converted when the field is left or Enter is pressed. */
 export function NameInput({ value, change, hint, label }: Props) {
   const { say } = useWords();
   // Not while it is typed: an accent may come before its letter.
@@ -69,6 +70,7 @@ export function TitledNameInput({ value: { name, title }, change, hint }: Titled
   );
 }
 
+/** Field for the title that users read in place of the name. */
 export function TitleInput({ value, change }: { readonly value: string; readonly change: (value: string) => void }) {
   const { say } = useWords();
   return (

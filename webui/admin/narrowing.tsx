@@ -26,6 +26,7 @@ interface AddressFilter {
 
 const isDay = (text: string | undefined): text is string => text !== undefined && /^\d{4}-\d\d-\d\d$/.test(text);
 
+/** Reads a report's filters from the address; returns their texts, the query for the API, and the way to clear them. */
 export function useNarrowing(): AddressFilter {
   const zone = useZone();
   const [search, setSearch] = useSearchParams();
@@ -53,6 +54,7 @@ function narrowedTo({ say, language }: Words, subject: (typeof subjects)[number]
   return say("report.only", { name: isKey(word) ? fill(language, word, {}) : value });
 }
 
+/** Shows each filter in force as a pill that removes it. */
 export function Narrowing({ narrowing: { texts, clear } }: { readonly narrowing: AddressFilter }) {
   const words = useWords();
   const { language, say } = words;

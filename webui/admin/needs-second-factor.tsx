@@ -1,4 +1,4 @@
-// First page of the console for somebody whose role needs a second factor that they do not have yet.
+// First page of the console for a user whose role needs a second factor that they do not have yet.
 import { Button, Card, Center, Group, Stack, Text, Title } from "@mantine/core";
 import { Mark } from "../shared/mark.tsx";
 import { OwnSecondFactor } from "../shared/own-second-factor.tsx";

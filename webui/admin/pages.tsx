@@ -299,9 +299,10 @@ export const pages: readonly ConsolePage[] = entries.flatMap((entry) => entry.pa
 
 type HasPermission = (permission: Permission) => boolean;
 
+/** Says whether a user may open a page: one of its permissions is enough. */
 export const isOpen = ({ permissions }: Pick<ConsolePage, "permissions">, may: HasPermission): boolean => permissions.some(may);
 
-/** The menu without the pages that somebody with these permissions may not open. */
+/** Returns the menu without the pages that a user with these permissions may not open. */
 export const menuFor = (may: HasPermission): readonly MenuHead[] =>
   menu.flatMap(({ entries, ...head }) => {
     const open = entries.flatMap(({ pages, key }): MenuEntry[] => {
@@ -312,13 +313,13 @@ export const menuFor = (may: HasPermission): readonly MenuHead[] =>
     return first ? [{ ...head, entries: [first, ...others] }] : [];
   });
 
-/** The pages shown as tabs beside this one; none where it stands alone. */
+/** Finds the menu entry of a page, with the pages shown as tabs beside it; none where the page is alone. */
 export const entryOf = (at: string, may: HasPermission): MenuEntry | undefined =>
   menuFor(may)
     .flatMap((head) => head.entries)
     .find((entry) => entry.pages.some((each) => each.at === at));
 
-/** In no menu: one thing of a list. */
+/** Pages that are in no menu: each shows one record of a list. */
 export const records: readonly Pick<ConsolePage, "at" | "permissions" | "Page">[] = [
   { at: "/admin/accounts/:login", permissions: ["people.see"], Page: Account },
   { at: "/admin/groups/:name", permissions: ["people.see"], Page: group },

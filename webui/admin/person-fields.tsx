@@ -35,6 +35,7 @@ interface Props {
 
 type TextField = "name" | "email" | "homeFolder";
 
+/** Fields of a user's profile; those in `locked` are disabled and name their source. */
 export function PersonFields({ person, change, disabled = false, locked = {}, all = false }: Props) {
   const { say } = useWords();
   const put = (part: Partial<Person>): void => change({ ...person, ...part });
@@ -94,6 +95,7 @@ interface FieldState {
   readonly description?: string;
 }
 
+/** Returns the properties of a field: disabled, with the name of its source, where a directory gives its value. */
 export function stateOf(say: ReturnType<typeof useWords>["say"], locked: LockedFields, key: string, disabled = false): FieldState {
   const source = locked[key];
   return source === undefined ? { disabled } : { disabled: true, description: say("admin.account.synced", { source }) };

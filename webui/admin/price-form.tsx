@@ -202,7 +202,7 @@ interface FromProps extends Required<Pick<Props, "price">>, Pick<Props, "done"> 
   readonly change: (day: string) => void;
 }
 
-/** From when on, and what is to come already. */
+/** Field for the day from which prices hold, and the change that is already planned. */
 function From({ price, from, change, done }: FromProps) {
   const { say, language } = useWords();
   const { next } = price;

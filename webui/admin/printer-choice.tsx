@@ -16,6 +16,7 @@ interface Choice {
   readonly choose: (name: string | null) => void;
 }
 
+/** Lists the printers for a queue's jobs, its own first; the choice is the user's, else a ready one of the queue, else the first. */
 export function usePrinterFor(queue: string | undefined): Choice {
   const { data: printers = [] } = useQuery(printersAsked);
   const { data: queues } = useQuery(queuesAsked);
@@ -26,6 +27,7 @@ export function usePrinterFor(queue: string | undefined): Choice {
   return { all, printer: all.find(({ name }) => name === wanted) ?? ofQueue.find(isReady) ?? all[0], choose };
 }
 
+/** Selects a printer, each shown with its state, and warns where the chosen one is not ready. */
 export function PrinterChoice({ all, printer, choose }: Choice) {
   const { say, printerName } = useWords();
   const wordOf = useWordOfPrinter();

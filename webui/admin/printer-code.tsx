@@ -7,7 +7,7 @@ import { save } from "../shared/download.ts";
 import { useWords } from "../shared/words.tsx";
 import classes from "./printer-code.module.css";
 
-/** On paper the code never changes: it says which printer, and not that its reader is there now. */
+/** Returns the address in a printer's code. On paper it never changes: it says which printer, and not that its reader is there now. */
 const addressOf = (printer: string): string => `${location.origin}/?${new URLSearchParams({ printer, code: "" })}`;
 
 export function PrinterCode({ name }: { readonly name: string }) {

@@ -45,6 +45,7 @@ function Price({ value, change }: { readonly value: string | null; readonly chan
   );
 }
 
+/** Form that adds a printer, or changes the given one. */
 export function PrinterForm({ printer, done, anew }: Props) {
   const { say } = useWords();
   const [naming, setNaming] = useState({ name: printer?.name ?? "", title: printer?.title ?? "" });

@@ -11,6 +11,7 @@ interface PrinterUse {
   readonly pinNeeded: boolean;
 }
 
+/** Returns a printer's hours and restrictions as its form begins with them; none for a new printer. */
 export const currentUse = (printer: PrinterView | undefined): PrinterUse => ({
   hours: printer?.hours ?? [],
   cleared: printer?.cleared ?? false,
@@ -32,6 +33,7 @@ const week = [1, 2, 3, 4, 5, 6, 7] as const;
 const monday = Date.UTC(2026, 0, 5);
 const dayMs = 24 * 60 * 60_000;
 
+/** Fields for a printer's first span of hours, its need of a PIN, and its clearance for confidential documents. */
 export function HoursAndClearance({ change, ...use }: PrinterUse & { readonly change: (use: PrinterUse) => void }) {
   const { hours, cleared, pinNeeded } = use;
   const { say, language } = useWords();

@@ -18,7 +18,7 @@ import { unitsAsked, unitTitle } from "./unit-kinds.ts";
 
 const useSites = () => useQuery(unitsAsked("site")).data?.units ?? [];
 
-/** A new printer stands at the only site, where there is one: those who answer for one site see no other. */
+/** Keeps the site of a printer's form. A new printer gets the only site, where there is one: operators of one site see no other. */
 export function useSite(printer: PrinterView | undefined) {
   const sites = useSites();
   const [chosen, choose] = useState(printer?.site);
@@ -31,6 +31,7 @@ export function SiteInput({ site, change }: { readonly site: string; readonly ch
   return useSites().length === 0 && site === "" ? null : <UnitInput kind="site" value={site} change={change} />;
 }
 
+/** Lists the printers of a site, with the way to add one. */
 export function SitePrinters({ unit }: { readonly unit: UnitView }) {
   const { say, printerName } = useWords();
   const { data: printers } = useQuery(printersAsked);

@@ -5,7 +5,7 @@ import { useWords, type Words } from "../shared/words.tsx";
 
 const states = ["idle", "processing", "stopped", "unreachable"] as const;
 
-/** `uri`: address of the printer, where it is at hand: some are only counted. */
+/** Returns the function that names a printer's state. `uri`: address of the printer, where it is at hand: some are only counted. */
 export function useWordOfPrinter(): (state: string, uri?: string) => string {
   const { say } = useWords();
   return useCallback(
@@ -16,6 +16,7 @@ export function useWordOfPrinter(): (state: string, uri?: string) => string {
 
 const deviceKinds = ["reader", "keypad", "display", "cash", "card-terminal", "vending", "dispenser"] as const;
 
+/** Names a kind of device; an unknown keyword is shown as it is. */
 export function deviceWord({ say }: Pick<Words, "say">, kind: string): string {
   const known = deviceKinds.find((each) => each === kind);
   return known ? say(`device.${known}`) : kind;

@@ -74,7 +74,7 @@ interface PrinterWords {
   readonly prices: readonly PriceView[] | undefined;
   readonly queues: readonly QueueView[] | undefined;
   readonly terminals: readonly TerminalView[] | undefined;
-  /** The box it stands beside. */
+  /** Name of the box that the printer is beside. */
   readonly computer: string;
   readonly addressOf: AsideControls["addressOf"];
 }

@@ -19,6 +19,7 @@ const longest = 36_525;
 
 export const privacyAsked = { queryKey: ["privacy"], queryFn: () => ask("GET /api/v1/privacy", {}) };
 
+/** Page with the retention of personal data, the rows that are still in clear, and the papers. */
 export function Privacy() {
   const { say } = useWords();
   const { data, error, refetch } = useQuery(privacyAsked);

@@ -25,6 +25,7 @@ interface Props {
   readonly anew?: () => void;
 }
 
+/** Saves a queue on the box. */
 export const putQueue = (
   queue: Pick<QueueView, "name" | "mode" | "printers" | "least" | "default"> &
     Partial<Pick<QueueView, "title" | "trustedComputers" | "release" | "tell" | "version" | "closed" | "paused">>,
@@ -62,6 +63,7 @@ function Default(props: { readonly checked: boolean; readonly change: (checked: 
   );
 }
 
+/** Form that adds a queue, or changes the given one. */
 export function QueueForm({ queue, first = false, done, anew }: Props) {
   const { say } = useWords();
   const [naming, setNaming] = useState({ name: queue?.name ?? "", title: queue?.title ?? "" });

@@ -13,6 +13,7 @@ interface Props {
   readonly setTrusted: (trusted: string[]) => void;
 }
 
+/** Fields for a queue's least strength and its trusted computers. "none" is offered only while it is the value. */
 export function Senders({ least, setLeast, trusted, setTrusted }: Props) {
   const { say } = useWords();
   const all: readonly IdentityNeeded[] = least === "none" ? ["none", ...choices] : choices;
@@ -41,6 +42,7 @@ export function Senders({ least, setLeast, trusted, setTrusted }: Props) {
   );
 }
 
+/** Says who can print to a queue, and that it also trusts computers where it does. */
 export const sendersOf = ({ say }: Words, { least, trustedComputers }: QueueView): string => {
   const who = say(`queue.who.${least}`);
   return trustedComputers.length === 0 ? who : say("queue.trusted.also", { who });

@@ -82,7 +82,7 @@ function Zone() {
   );
 }
 
-/** Asks this network's name server, when somebody presses. */
+/** Checks the DNS zone at this network's name server, when the administrator presses its button. */
 function ZoneCheck() {
   const { say } = useWords();
   const [domain, setDomain] = useState("");

@@ -17,6 +17,7 @@ export function useRestarting(since: number | undefined): boolean {
   return since !== undefined && (data === undefined || data.startedAt === since);
 }
 
+/** Notice that offers the restart, and says how many jobs are printing. */
 export function RestartOffer() {
   const { say } = useWords();
   const [since, setSince] = useState<number>();

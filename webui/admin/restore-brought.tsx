@@ -11,7 +11,7 @@ import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { Facts } from "./facts.tsx";
 
-/** `restarts`: the box starts again; it had started at this time. */
+/** Shows a checked backup, with the form that restores it. `restarts`: the box starts again; it had started at this time. */
 export function BroughtBackup({ backup, restarts }: { readonly backup: RestoreView; readonly restarts: (since: number) => void }) {
   const { say } = useWords();
   return (
@@ -34,7 +34,7 @@ function Holds({ backup }: { readonly backup: RestoreView }) {
         [say("restore.box"), say(box.same ? "restore.box.same" : "restore.box.other", { name: box.name })],
         [say("restore.signed"), authority === undefined ? say("restore.signed.nobody") : <Fingerprint key="signed" of={authority} />],
         [say("restore.users"), count(backup.users)],
-        // In its own currency: it may be another box's.
+        // The amount is in the backup's own currency: it may come from another box.
         [say("restore.credit"), formatMoney(language, backup.credit as Parameters<typeof formatMoney>[1], backup.currency)],
         [say("restore.rows"), lastAt === undefined ? count(rows) : say("restore.rows.last", { n: count(rows), at: date(lastAt) })],
         [say("restore.jobs"), count(backup.jobs)],

@@ -11,7 +11,7 @@ interface Props {
   /** null: its default is wanted; undefined: nothing was typed. */
   readonly typed: string | null | undefined;
   readonly error: string | undefined;
-  /** undefined: as it stands. */
+  /** Takes a typed value. undefined: the setting stays as it is. */
   readonly type: (value: string | null | undefined) => void;
 }
 

@@ -10,9 +10,10 @@ export interface Draft {
 
 const kept = "quoin-settings";
 
+/** Says whether a draft has any unsaved value. */
 export const isTyped = ({ values }: Draft): boolean => Object.keys(values).length > 0;
 
-/** `secret`: what is typed there stays on the page. */
+/** Keeps the unsaved settings. `secret`: what is typed there stays on the page. */
 export function useDraft(): {
   readonly draft: Draft;
   readonly type: (name: string, value: string | null | undefined, how: { readonly revision: number; readonly secret: boolean }) => void;

@@ -51,6 +51,7 @@ interface Props {
   readonly domains: ReactNode;
 }
 
+/** Form part for a directory: how it is reached, a trial, its schedule and the mapping of attributes. */
 export function DirectoryFields({ directory, change, password, setPassword, hasPassword, source, domains }: Props) {
   const { say } = useWords();
   const { address, base, schedule } = directory;

@@ -11,12 +11,14 @@ import { collatorOf } from "../shared/table-view.ts";
 import { When } from "../shared/when.tsx";
 import { useWords, type Words } from "../shared/words.tsx";
 
+/** Returns the tone of a source's state, by its last run and whether it is paused. */
 export function toneOfSource({ paused, run }: SourceView): Tone {
   if (run?.endedAt === undefined) return run === undefined ? "unknown" : "waiting";
   if (run.awaits !== undefined || run.problem) return "needs";
   return paused ? "unknown" : "ready";
 }
 
+/** Says the state of a source in words, with the progress of a run that is under way. */
 export function stateOfSource({ say }: Words, { paused, run }: SourceView): string {
   if (run === undefined) return say(paused ? "source.state.paused" : "source.state.never");
   if (run.endedAt === undefined) {
@@ -29,6 +31,7 @@ export function stateOfSource({ say }: Words, { paused, run }: SourceView): stri
   return say(paused ? "source.state.paused" : "source.state.ready");
 }
 
+/** Shows the last run of a source, with buttons to read it now or to preview a run. */
 export function SourceLastRun({ source }: { readonly source: SourceView }) {
   const words = useWords();
   const { say } = words;
@@ -160,6 +163,7 @@ function Refused({ source: { name, run } }: { readonly source: SourceView }) {
   return <RefusedPeople refused={data?.refused ?? []} />;
 }
 
+/** Lists the rows that a source could not take, each with its reason. */
 export function RefusedPeople({ refused }: { readonly refused: SourcePreview["refused"] }) {
   const { say } = useWords();
   if (refused.length === 0) return null;

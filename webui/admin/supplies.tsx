@@ -6,6 +6,7 @@ import { State } from "../shared/states.tsx";
 import { useWords, type Words } from "../shared/words.tsx";
 import classes from "./supplies.module.css";
 
+/** Section with a bar for each supply of a printer. */
 export function Supplies({ supplies }: Pick<PrinterView, "supplies">) {
   const { say } = useWords();
   return (
@@ -58,7 +59,7 @@ const inkOf = (colors: readonly string[]): string =>
     ? "var(--quoin-dimmed)"
     : `linear-gradient(to bottom, ${colors.map((color, i) => `${color} ${(100 * i) / colors.length}% ${(100 * (i + 1)) / colors.length}%`).join(", ")})`;
 
-/** In a list: all of them for the filter and the file. */
+/** Writes all supplies of a printer as one text, for the filter and the file of a list. */
 export const suppliesText = ({ say, language }: Pick<Words, "say" | "language">, { supplies }: PrinterView): string =>
   supplies.map((supply) => `${supplyName(language, supply.name)} ${levelOf(say, supply)}`).join(", ");
 
@@ -76,7 +77,7 @@ export const lowestOf = ({ supplies }: PrinterView): SupplyView | undefined =>
 /** A row is one of many; the record has the whole name. */
 const short = (name: string): string => (name.length > 28 ? `${name.slice(0, 27)}…` : name);
 
-/** In a list: the one that ends first. */
+/** Shows the supply that ends first, for the cell of a list. */
 export function Lowest({ printer }: { readonly printer: PrinterView }) {
   const { say, language } = useWords();
   const lowest = lowestOf(printer);

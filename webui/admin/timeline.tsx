@@ -155,7 +155,7 @@ function settingOf({ remedy, printer }: TimelineEntry): string | undefined {
   return remedy === "hours" ? (printer === undefined ? "/admin/printers" : printerAt(printer)) : undefined;
 }
 
-/** Credit is added on this page, a deletion is taken back at once; everything else is done beside the job, where its price stands. */
+/** Offers an entry's remedy. Credit is added on this page, a deletion is undone at once; the rest is done beside the job and its price. */
 function Remedy({ entry }: { readonly entry: TimelineEntry }): ReactNode {
   const { say } = useWords();
   const tell = useUndo();

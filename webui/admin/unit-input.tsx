@@ -39,6 +39,7 @@ interface UnitInputProps extends FieldState {
   readonly change: (word: string) => void;
 }
 
+/** Field for one unit of a user; it suggests those that exist, and says where the typed one is new. */
 export function UnitInput({ kind, value, change, ...state }: UnitInputProps) {
   const { say } = useWords();
   const { shownOf, wordOf, isNew, choices } = useUnitNames(kind);
@@ -57,7 +58,7 @@ export function UnitInput({ kind, value, change, ...state }: UnitInputProps) {
   );
 }
 
-/** Stands among a person's activities for all of the place. */
+/** Value among a user's activities that means all activities. */
 const everyActivity = "*";
 
 interface UnitsInputProps extends FieldState {
@@ -66,6 +67,7 @@ interface UnitsInputProps extends FieldState {
   readonly change: (words: string[]) => void;
 }
 
+/** Field for several units of a user; among activities it also takes the word for all of them. */
 export function UnitsInput({ kind, words, change, ...state }: UnitsInputProps) {
   const { say } = useWords();
   const { shownOf, wordOf, isNew, choices } = useUnitNames(kind);

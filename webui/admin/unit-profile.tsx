@@ -1,4 +1,4 @@
-// Profile of a unit: its name, comment, manager, time zone; closed, or deleted while nobody belongs to it.
+// Profile of a unit: its name, comment, manager, time zone; closed, or deleted while it has no members.
 import { Button, Group, MultiSelect, Stack, Switch, Text, Textarea, TextInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";

@@ -2,7 +2,7 @@
 import type { ApiDocument, Schema } from "../../../daemon/api/contract/document.ts";
 import { type Call, resolved } from "./reading.ts";
 
-/** By the name of a field or parameter: what makes an example read like a place. */
+/** Sample values by the name of a field or parameter: they make an example read like a real site. */
 const samples: Readonly<Record<string, unknown>> = {
   login: "amelie",
   job: "1042",
@@ -21,7 +21,7 @@ const samples: Readonly<Record<string, unknown>> = {
   zone: "Europe/Paris",
 };
 
-/** `origin`: where the pages come from, with https or not; the cookie's name hangs on it. */
+/** Writes a call as a curl command. `origin`: where the pages come from, with https or not; the cookie's name hangs on it. */
 export function exampleOf(document: ApiDocument, call: Call, origin: string): string {
   const isOwners = call.servers !== undefined;
   const path = call.path.replaceAll(/\{(\w+)\}/g, (_, name: string) => encodeURIComponent(String(samples[name] ?? "1")));

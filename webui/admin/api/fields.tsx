@@ -10,7 +10,7 @@ import { range, resolved } from "./reading.ts";
 interface Props {
   readonly document: ApiDocument;
   readonly schema: Schema;
-  /** The named shapes this one stands in: none is shown inside itself. */
+  /** Names of the shapes that enclose this one: none is shown inside itself. */
   readonly within?: readonly string[];
   /** The schema is an answer: fields that may be absent are marked, instead of those that have to be sent. */
   readonly isAnswer?: boolean;

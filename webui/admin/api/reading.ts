@@ -5,7 +5,7 @@ import type { Subject } from "../../../daemon/api/contract/subjects.ts";
 import { plain } from "../../../daemon/words/index.ts";
 
 export interface Call extends Operation {
-  /** In capitals, as HTTP writes it. */
+  /** HTTP method, in capitals. */
   readonly method: string;
   readonly path: string;
   readonly name: RouteName;
@@ -28,7 +28,10 @@ const callsOf = ({ paths }: ApiDocument): Call[] =>
     }),
   );
 
-/** `text` is what a reader sees of a call besides its method and path; every word that is searched for stands in one of these. */
+/**
+ * Finds the calls that match a search, grouped by subject.
+ * `text` is what a reader sees of a call besides its method and path; every word of the search has to be in one of these.
+ */
 export function callsBySubject(document: ApiDocument, search: string, text: (call: Call) => string): SubjectCalls[] {
   const words = plain(search).split(" ");
   const found = callsOf(document).filter((call) => {

@@ -10,7 +10,7 @@ interface Props {
   readonly what: readonly string[];
   readonly needs: readonly string[];
   readonly takes: string;
-  /** On the button. */
+  /** Label of the button. */
   readonly act: string;
   readonly back: () => void;
   readonly doing: { readonly mutate: () => void; readonly isPending: boolean; readonly error: unknown };

@@ -11,6 +11,7 @@ import classes from "./boxes.module.css";
 import type { BoxSelection } from "./selection.ts";
 import { isMember, stateOf, toneOfState, wordOfState } from "./words.ts";
 
+/** Table of the cluster's boxes, with a switch that shows removed ones. */
 export function BoxList({ cluster, addressOf }: { readonly cluster: ClusterView; readonly addressOf: BoxSelection["addressOf"] }) {
   const words = useWords();
   const { say } = words;
@@ -148,5 +149,6 @@ export const storageOf = ({ say, language }: Words, { storage }: ClusterBoxView)
 /** Changes that a box has not seen. undefined: unknown. */
 export const behindOf = ({ say }: Words, { behind }: ClusterBoxView): string | undefined =>
   behind === undefined ? undefined : behind === 0 ? say("boxes.behind.none") : say("boxes.behind.of", { n: behind });
+/** Says how much of a box's journal is not booked yet; undefined where that is not known. */
 export const undrainedOf = ({ say }: Words, { undrained }: ClusterBoxView): string | undefined =>
   undrained === undefined ? undefined : undrained === 0 ? say("boxes.undrained.none") : say("boxes.undrained.of", { n: undrained });

@@ -8,6 +8,7 @@ import { useWords } from "../../shared/words.tsx";
 import type { ActProps } from "./act.ts";
 import { Telling } from "./act-explanation.tsx";
 
+/** Explains the founding of a cluster, with the button that does it. */
 export function Begin({ back, restarts }: ActProps) {
   const { say } = useWords();
   const doing = useAct(
@@ -26,6 +27,7 @@ export function Begin({ back, restarts }: ActProps) {
   );
 }
 
+/** Explains leaving the cluster; its button needs the name of the box typed. */
 export function Leave({ box, back, restarts }: ActProps & { readonly box: ClusterBoxView }) {
   const { say } = useWords();
   const [typed, setTyped] = useState("");
@@ -49,8 +51,10 @@ export function Leave({ box, back, restarts }: ActProps & { readonly box: Cluste
   );
 }
 
+/** Says whether a typed text is the name of a box, ignoring case and outer blanks. */
 export const isName = (typed: string, { name }: ClusterBoxView): boolean => typed.trim().toLowerCase() === name.trim().toLowerCase();
 
+/** Field in which the name of a box is typed to confirm an act. */
 export function TypedName({
   box: { name },
   typed,

@@ -7,7 +7,7 @@ const lookMs = 500;
 /** State of a box that had started at `since`: not back yet, back, or back in another role, without its former sessions. */
 export type RestartProgress = "coming" | "back" | "another";
 
-/** undefined: nothing is waited for. */
+/** Follows the restart of a box. undefined: nothing is waited for. */
 export function useBackAgain(since: number | undefined): RestartProgress | undefined {
   const { data = "coming" } = useQuery({
     queryKey: ["boxes", "back", since],

@@ -1,4 +1,4 @@
-// Makes a main box of a box, or ends that; says first how many there are then and how many of them may fail.
+// Makes a box a voter or an observer; says first how many voters there are then and how many of them may fail.
 import { useQuery } from "@tanstack/react-query";
 import type { ClusterBoxView } from "../../../daemon/api/contract/cluster.ts";
 import { useAct } from "../../shared/act.ts";

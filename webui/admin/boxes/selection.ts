@@ -11,7 +11,7 @@ export interface BoxSelection {
   readonly show: (box: string) => void;
   /** Opens an act on the open box, or on all. */
   readonly read: (act: BoxAct) => void;
-  /** From an act to its box; from there to the list. */
+  /** Goes back from an act to its box, and from there to the list. */
   readonly back: () => void;
   readonly close: () => void;
   readonly addressOf: (box: string) => string;

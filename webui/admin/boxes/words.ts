@@ -21,16 +21,19 @@ export const toneOfState: Readonly<Record<State, Tone>> = {
   unheard: "unknown",
   removed: "unknown",
 };
+/** Returns the catalogue's key for the state of a box. */
 export const wordOfState = (state: State): Extract<Key, `boxes.state.${string}`> => `boxes.state.${state}`;
 
+/** Says whether a box still belongs to the cluster: it was not removed. */
 export const isMember = ({ state }: ClusterBoxView): boolean => state !== "removed";
+/** Counts the voters that were not removed. */
 export const votersOf = ({ boxes }: ClusterView): number => boxes.filter((box) => isMember(box) && box.role === "voter").length;
 /** Amount that would be free again without the box. */
 export const heldOf = ({ setAside = 0, open = 0 }: ClusterBoxView): number => setAside + open;
-/** Number of main boxes that may fail, of so many. */
+/** Number of voters that may fail, of so many. */
 export const mayFailOf = (voters: number): number => Math.max(0, Math.floor((voters - 1) / 2));
 
-/** Sentence about the cluster with so many main boxes. */
+/** Sentence about the cluster with so many voters. */
 export function thenOf({ say }: Pick<Words, "say">, voters: number): string {
   const then = say("boxes.then", { n: voters });
   const n = mayFailOf(voters);

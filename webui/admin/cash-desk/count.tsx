@@ -22,6 +22,7 @@ interface Props {
 const given = (amounts: Amounts): Partial<Record<(typeof forms)[number], number>> =>
   Object.fromEntries(Object.entries(amounts).filter(([, amount]) => amount !== undefined));
 
+/** Drawer with the form that takes money out of a till for the accountant. */
 export function EmptyTill({ till, opened, close }: Props) {
   const { say } = useWords();
   return (
@@ -68,6 +69,7 @@ function EmptyForm({ till, close }: Omit<Props, "opened">) {
   );
 }
 
+/** Drawer with the form that counts a till. */
 export function CountTill({ till, opened, close }: Props) {
   const { say } = useWords();
   return (

@@ -24,6 +24,7 @@ import { Tills } from "./tills.tsx";
 
 export const tillsAsked = { queryKey: ["tills"], queryFn: () => ask("GET /api/v1/tills") };
 
+/** Page of the cash desk. It shows the till of this box that the address names, else the one that this cashier opened, else the first. */
 export function CashDesk() {
   const { say } = useWords();
   const { login } = useSession();

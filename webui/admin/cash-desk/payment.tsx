@@ -126,7 +126,7 @@ interface ChosenProps {
 const ways = ["pay", "voucher", "pay-out"] as const;
 type Way = (typeof ways)[number];
 
-/** The person who stands at the desk, and what they came for. */
+/** Shows the user at the desk, and what they came for. */
 function Chosen({ till, person, back, done }: ChosenProps) {
   const { say, money } = useWords();
   const [way, setWay] = useState<Way>("pay");

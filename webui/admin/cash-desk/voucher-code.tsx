@@ -1,4 +1,4 @@
-// Redeems a voucher that somebody brings to the desk.
+// Redeems a voucher that a user brings to the desk.
 import { Button, Stack, TextInput } from "@mantine/core";
 import { useState } from "react";
 import type { TillPersonView } from "../../../daemon/api/contract/cash-desk.ts";

@@ -24,6 +24,7 @@ export interface PaletteCommand {
 
 type Amount = UserView["balance"];
 
+/** Builds the command that adds credit to a user's account; an empty reason becomes the default one. */
 export function topUp({ say, money }: Words, user: UserView, amount: Amount, given: string): PaletteCommand {
   const { login, name, balance } = user;
   const reason = given === "" ? say("admin.find.top-up.reason") : given;
@@ -59,6 +60,7 @@ export function topUp({ say, money }: Words, user: UserView, amount: Amount, giv
 
 export type PricedPlace = JobPlace & { readonly price: number };
 
+/** Builds the command that releases a job at a printer, for the price shown. */
 export function release(words: Words, job: JobView & { readonly login: string }, place: PricedPlace, state: string): PaletteCommand {
   const { say, money, printerName } = words;
   const number = numberOf(job);
@@ -83,6 +85,7 @@ export function release(words: Words, job: JobView & { readonly login: string },
   };
 }
 
+/** Builds the command that deletes a job, with an undo while the deletion is pending. */
 export function remove(words: Words, job: JobView, reason: string): PaletteCommand {
   const { say } = words;
   const params = { job: job.id };

@@ -15,7 +15,7 @@ export interface CommandControls {
   readonly isLost: boolean;
 }
 
-/** Does a deed once, however often it is asked for meanwhile, and offers the way back where there is one. */
+/** Runs a command once, however often it is asked for while it runs, and offers the undo where there is one. */
 export function useDeed(done: () => void): CommandControls {
   const undo = useUndo();
   const { mutate, reset, error, isPending, failureCount } = useMoneyAct(
@@ -38,6 +38,7 @@ export function useDeed(done: () => void): CommandControls {
   };
 }
 
+/** Shows the sentence of a command, with buttons to run it or go back. */
 export function Confirm({
   deed,
   doing,

@@ -94,7 +94,7 @@ function usePalette(box: ComboboxStore, field: RefObject<HTMLInputElement | null
   const [first] = found;
   const top = first && idOf(first);
   const isReading = deed !== undefined;
-  // Enter opens the best of what stands there now.
+  // Enter opens the best of the current results.
   // biome-ignore lint/correctness/useExhaustiveDependencies: the box of options is another object at each drawing
   useEffect(() => {
     if (box.dropdownOpened && !isReading) box.selectFirstOption();

@@ -24,7 +24,7 @@ const longestReason = 200;
 /** Number of a job, also of another box: `12@north`. */
 export const jobNumber = /^[1-9]\d{0,9}(@[^@\s]{1,64})?$/;
 
-/** undefined: it begins with no word for an act, and a blank. */
+/** Parses typed text as a command; undefined unless it begins with the word for an act and a blank. */
 export function readWish(verbs: Verbs, typed: string): ParsedCommand | undefined {
   const text = typed.normalize("NFC").trimStart();
   for (const act of Object.keys(verbs) as Act[]) {

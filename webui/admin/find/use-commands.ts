@@ -37,7 +37,7 @@ export function useVerbs(): Verbs {
   return { why: verbsOf("why"), "top-up": verbsOf("top-up"), release: verbsOf("release"), delete: verbsOf("delete") };
 }
 
-/** undefined: what was typed tells nothing to be done. */
+/** Finds the commands that typed text means; undefined where it names no act. */
 export function useTold(typed: string): CommandMatches | undefined {
   const words = useWords();
   const wordOf = useWordOfPrinter();

@@ -4,7 +4,7 @@ import { ask, OutOfReach } from "../../shared/api.ts";
 const everyMs = 300;
 /** Time in which the box stops after its answer. */
 const goneWithinMs = 3_000;
-/** A small box with full books needs some seconds to start. */
+/** Longest wait for the box: a small one with a full ledger needs some seconds to start. */
 const limitMs = 60_000;
 
 export async function backAgain(): Promise<void> {

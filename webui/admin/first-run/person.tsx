@@ -80,7 +80,7 @@ interface CardProps {
   readonly change: (card: string) => void;
 }
 
-/** Typed, or read by the reader while the page stands. */
+/** Field for a card's number: typed, or read by the reader while the page is open. */
 function CardInput({ reader, card, change }: CardProps) {
   const { say } = useWords();
   const [read, setRead] = useState<string>();
@@ -114,7 +114,7 @@ interface NewPerson {
   readonly card: string;
 }
 
-/** In three acts; what was done before one of them failed is not done twice. */
+/** Adds the user, their credit and their card in three requests; what was done before one of them failed is not done twice. */
 function useAdding({ name, login, credit = 0, card }: NewPerson, done: () => void) {
   const { say } = useWords();
   const key = useRef(newKey());
@@ -145,7 +145,7 @@ const loginOf = (name: string): string =>
     .replace(/^\.+|\.+$/g, "")
     .slice(0, 64);
 
-/** Asks for the next card at the reader for as long as the page stands. */
+/** Asks for the next card at the reader for as long as the page is open. */
 function useReader(terminal: string | undefined, read: (number: string) => void): void {
   const tell = useRef(read);
   tell.current = read;

@@ -5,7 +5,7 @@ export interface StepProps {
   readonly run: FirstRunView;
   /** Its place among the steps, from 1. */
   readonly step: number;
-  /** On to the next one, with what was made here. */
+  /** Goes on to the next step, with what was made in this one. */
   readonly next: (made?: { readonly printer?: string; readonly person?: string }) => void;
   readonly back?: () => void;
 }

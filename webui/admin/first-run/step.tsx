@@ -14,12 +14,13 @@ const steps = 8;
 interface Props {
   readonly title: string;
   readonly hint?: string;
-  /** From 1. */
+  /** Number of the step, from 1. */
   readonly step: number;
   readonly back?: () => void;
   readonly children: ReactNode;
 }
 
+/** Page around one step: its title, the progress, help, the choice of language and the way back. */
 export function Step({ title, hint, step, back, children }: Props) {
   const { say } = useWords();
   return (

@@ -21,7 +21,7 @@ export interface QuotaOwnerProps {
   readonly name: string;
 }
 
-/** Panel for the page of whoever the quota belongs to. */
+/** Panel for the page of the quota's owner. */
 export function Quotas({ kind, name }: QuotaOwnerProps) {
   const { say } = useWords();
   const mayChange = usePermissions()("prices.change");

@@ -14,7 +14,7 @@ export function RightsOf({ login }: { readonly login: string }) {
     queryKey: ["rights", login],
     queryFn: () => ask("GET /api/v1/users/{login}/rights", { params: { login }, query: {} }),
   });
-  // Nothing to explain: nobody ticked anything.
+  // There is nothing to explain where no group decides any right.
   if (data?.rights.every(({ group }) => group === undefined)) return null;
   return (
     <Section title={say("right.of")}>

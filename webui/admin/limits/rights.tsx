@@ -29,6 +29,7 @@ const functions = [
 ] as const satisfies readonly PrinterFunction[];
 type Tick = boolean | undefined;
 
+/** Page with the matrix of rights, and the choice of the printers that it applies to. */
 export function Rights() {
   const { say } = useWords();
   const { data: printers = [] } = useQuery(printersAsked);

@@ -53,6 +53,7 @@ export function conditionsOf(words: Formats, { when }: Pick<Rule, "when">): stri
   return text.slice(0, 1).toUpperCase() + text.slice(1);
 }
 
+/** Says the action of a rule in words, with its printer, activity, address, percentage or message. */
 export function actionIn({ say }: Pick<Words, "say">, { action }: Pick<Rule, "action">): string {
   switch (action.do) {
     case "suggest":

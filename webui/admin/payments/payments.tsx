@@ -30,6 +30,7 @@ export const tones: Readonly<Record<PaymentView["state"], Tone>> = {
   doubt: "needs",
 };
 
+/** Page with the table of payments, and the open one beside it. */
 export function Payments() {
   const words = useWords();
   const { say } = words;

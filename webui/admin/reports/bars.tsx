@@ -8,7 +8,7 @@ type Row = ReportView["rows"][number];
 
 const mostBars = 10;
 
-/** Bars of the largest lines; black pages stand before colour pages. */
+/** Bars of the largest lines; black pages come before colour pages. */
 export function Bars({ report, most: mostShown = mostBars }: { readonly report: ReportView; readonly most?: number }) {
   const words = useWords();
   const [first = 0, second] = report.bars;

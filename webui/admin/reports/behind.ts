@@ -11,7 +11,7 @@ type Column = ReportView["columns"][number];
 const mayLack: ReadonlySet<string> = new Set(["department", "activity", "group", "format", "source"]);
 const facts = ["department", "printer", "activity", "group", "user"] as const;
 
-/** `query`: what the report is narrowed to. undefined: no list has exactly these. */
+/** Returns the address of the jobs behind a figure. `query`: what the report is narrowed to. undefined: no list has exactly these. */
 export function addressBehind(
   { by, from, to, total }: Pick<ReportView, "by" | "from" | "to" | "total">,
   query: Readonly<Record<string, string>>,

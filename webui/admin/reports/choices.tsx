@@ -1,4 +1,4 @@
-// Choices of a report beside its period: the subject of its lines, a person, a limit, and what it is narrowed to. All stand in the address.
+// Choices of a report beside its period: the subject of its lines, a person, a limit, and what it is narrowed to. All are in the address.
 import { Group, NumberInput, Pill, Select } from "@mantine/core";
 import type { ReportKey, ReportName, ReportView } from "../../../daemon/api/contract/reports.ts";
 import { useWords } from "../../shared/words.tsx";

@@ -17,6 +17,7 @@ interface FileProps {
   readonly isLong: boolean;
 }
 
+/** Button for a report's file in one format: a link for a short report, an order in the background for a long one. */
 export function FileButton({ as, name, query, isLong }: FileProps) {
   const { say } = useWords();
   const make = useAct(() => ask("POST /api/v1/report-files", { body: { report: name, as, query } }));
@@ -39,6 +40,7 @@ export function FileButton({ as, name, query, isLong }: FileProps) {
 
 const lookEveryMs = 1_000;
 
+/** Lists the files that were ordered, and asks again while one is being made. */
 export function ReportFiles() {
   const { say } = useWords();
   const { data } = useQuery({

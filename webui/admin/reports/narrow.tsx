@@ -1,4 +1,4 @@
-// Narrows a report to one department, printer, activity or group, which then stands in its address.
+// Narrows a report to one department, printer, activity or group, and keeps that in its address.
 import { Select } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useWords } from "../../shared/words.tsx";

@@ -1,4 +1,4 @@
-// Page of a report: bars of the largest lines, then the table. Its period and filters stand in the address, and each line leads to its jobs.
+// Page of a report: bars of the largest lines, then the table. Its period and filters are in the address, and each line leads to its jobs.
 import { Box, Button, Group, Skeleton, Stack, Table, Text, TextInput } from "@mantine/core";
 import { IconPrinter } from "@tabler/icons-react";
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
