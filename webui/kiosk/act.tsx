@@ -19,12 +19,13 @@ interface ActProps {
   readonly sum?: string;
   readonly note?: string;
   readonly disabled?: boolean;
-  /** Act of a button that no key stands for. */
+  /** Act of a button that has no key on the pad. */
   readonly act?: () => void;
   /** Only where the screen has no room for what it leads to. */
   readonly tight?: boolean;
 }
 
+/** Button that presses its keys of the pad, or calls `act` where that is given. */
 export function Act({ keys, label, kind = "plain", icon: Icon, sum, note, disabled = false, tight = false, act }: ActProps) {
   const press = usePress();
   return (
@@ -68,12 +69,14 @@ export function Heading({ children, quiet = false }: { readonly children: ReactN
   );
 }
 
+/** Main area of a screen, beside the buttons. */
 export const Body = ({ children, center = false }: { readonly children: ReactNode; readonly center?: boolean }) => (
   <div className={css.body} data-center={center}>
     {children}
   </div>
 );
 
+/** Strip of a screen that holds its buttons. */
 export const Rail = ({ children }: { readonly children: ReactNode }) => <div className={rail.rail}>{children}</div>;
 
 /** Notice about a problem. */

@@ -12,6 +12,7 @@ import { useWording } from "./wording.ts";
 
 type BasketScreen = ScreenOf<"basket">;
 
+/** Screen that lists the chosen documents, with the button that prints them all. */
 export function Basket({ screen }: { readonly screen: BasketScreen }) {
   const { say } = useWording();
   const { rows, otherPrinter } = screen;
@@ -77,6 +78,7 @@ function Print({ screen }: { readonly screen: BasketScreen }) {
   return <Act keys="#" kind="main" icon={IconPrinter} label={label} sum={money(total)} disabled={!ready} />;
 }
 
+/** Screen that asks before documents are deleted, and waits while they are. */
 export function Deleting({ screen }: { readonly screen: ScreenOf<"deleting"> }) {
   const { say, title } = useWording();
   const { titles, busy } = screen;
@@ -108,6 +110,7 @@ export function Deleting({ screen }: { readonly screen: ScreenOf<"deleting"> }) 
   );
 }
 
+/** Screen with the old and the new price: # accepts, * leaves the document waiting. */
 export function PriceChanged({ screen }: { readonly screen: ScreenOf<"price-changed"> }) {
   const { say, title, money, printerName } = useWording();
   const { printer, before, total } = screen;

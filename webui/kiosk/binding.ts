@@ -16,8 +16,10 @@ const unboundMs = 10_000;
 
 /** No such token, no cookie, no such terminal any more. */
 const shut: ReadonlySet<number> = new Set([401, 403, 404]);
+/** Says whether an error means that this screen is bound to no terminal. */
 export const isUnbound = (error: unknown): boolean => error instanceof Problem && shut.has(error.status);
 
+/** Queries the terminal of this screen again and again; the first request spends the token of the address, where there is one. */
 export const useBinding = (): UseQueryResult<KioskView> =>
   useQuery({
     queryKey: ["kiosk"],

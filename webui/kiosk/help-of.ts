@@ -48,4 +48,5 @@ export const kioskHelp: Readonly<Record<Exclude<KioskScreen["state"], "countdown
   result,
 };
 
+/** Returns the help of a screen; the countdown has that of the list. */
 export const helpOf = (state: KioskScreen["state"]): Help => (state === "countdown" ? list : kioskHelp[state]);

@@ -30,6 +30,7 @@ export function useHelp(stage: string): HelpState {
   return { open, toggle: () => setOpenAt(open ? undefined : stage) };
 }
 
+/** Button that opens and closes the help. */
 export function HelpKey({ state: { open, toggle } }: { readonly state: HelpState }) {
   const { say } = useWording();
   return (

@@ -26,6 +26,7 @@ export interface JobWording extends Wording {
 export const isUnknown = ({ review, waits, impressions = 0 }: EndedJob): boolean =>
   !waits && (review === "printer-lost" || review === "stopped-without-count" || (review === "may-come-out" && impressions === 0));
 
+/** Returns the phrases about documents in the page's language and currency. */
 export function useJobWording(): JobWording {
   const words = useWords();
   const currency = useContext(Currency);

@@ -30,6 +30,7 @@ import { useWording, type Wording } from "./wording.ts";
 
 type JobScreen = ScreenOf<"job">;
 
+/** Screen of one document, with the buttons to go back, delete, pay by card or print. */
 export function Job({ screen }: { readonly screen: JobScreen }) {
   const wording = useJobWording();
   const { say, title, facts, money, printerName } = wording;
@@ -38,7 +39,7 @@ export function Job({ screen }: { readonly screen: JobScreen }) {
   const several = ways.length > mostWays;
   const { price, impressions } = row;
   const ready = price !== undefined && impressions !== undefined && missing === undefined;
-  // This printer stands still: the one beside it has the button.
+  // This printer is stopped: the one beside it has the button.
   const instead = row.stopped && row.nearest?.here ? row.nearest : undefined;
   return (
     <>

@@ -15,11 +15,12 @@ const broad = {
   signs: [`${digits}@.-_+'"!?,;:/\\()[]{}`, "#$%&*=~"],
 } as const;
 
-/** At most 26 in each, with room for two keys more. */
+/** Layers of keys for the smallest screen: at most 26 in each, with room for two keys more. */
 const narrow = ["abcdefghijklmnopqrstuvwxyz", `${digits}.-_@+'"!?,;:/&#*`, "\\()[]{}$%=~"] as const;
 
 type Type = (change: (text: string) => string) => void;
 
+/** On-screen keyboard with layers and capitals. `few`: the layout for the smallest screen. */
 export function Keyboard({ type, few }: { readonly type: Type; readonly few: boolean }) {
   const { say, language } = useWording();
   const [capitals, setCapitals] = useState(false);
@@ -69,6 +70,7 @@ export function Keyboard({ type, few }: { readonly type: Type; readonly few: boo
   );
 }
 
+/** Key that erases the last character. */
 export function Erase({ type, className }: { readonly type: Type; readonly className: string | undefined }) {
   const { say } = useWording();
   return (

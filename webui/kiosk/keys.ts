@@ -7,14 +7,16 @@ export type Press = (keys: string) => void;
 
 const Context = createContext<Press>(() => undefined);
 export const PressProvider = Context.Provider;
+/** Returns the function that sends keys to the terminal. */
 export const usePress = (): Press => useContext(Context);
 
 /** The most that one request takes. */
 const mostKeys = 64;
 
 /**
- * One request at a time, so that none overtakes another; what is pressed meanwhile goes with the next. `cards`: number of cards before the screen
- * that is touched. A card overtakes a key on a slow network, and the key must not act on what the card opened.
+ * Creates the sender of keys. It sends one request at a time, so that none overtakes another; keys pressed during one go with the next.
+ * `cards`: number of cards before the screen that is touched. A card overtakes a key on a slow network, and the key must not act on what
+ * the card opened.
  */
 export function createPress(cards: () => number | undefined): Press {
   let waiting = "";

@@ -109,7 +109,7 @@ function useOwnLanguageAgain(screen: KioskScreen | undefined): void {
     // A code erased again is still the same person.
     if (state === "idle" && came !== "idle" && came !== "code") lend(undefined);
   }, [state, lend]);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a language chosen again stands as long again
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a language chosen again starts its time anew
   useEffect(() => {
     if (state !== "idle") return;
     const timer = window.setTimeout(() => lend(undefined), lentMs);

@@ -13,6 +13,7 @@ import { useWording } from "./wording.ts";
 
 type ListScreen = ScreenOf<"list">;
 
+/** Screen with the current page of the list, or the notice that nothing waits. */
 export function List({ screen }: { readonly screen: ListScreen }) {
   const { say } = useWording();
   const { jobs, page, pages, unlisted, unchosen } = screen;
@@ -159,7 +160,7 @@ function Print({ screen }: { readonly screen: ListScreen }) {
   const { chosen, total, jobs, rows } = screen;
   if (chosen === 0)
     return jobs === 1 ? <Act keys="#" kind="main" icon={IconPrinter} label={say("kiosk.print")} /> : <PrintAll screen={screen} />;
-  // This printer stands still, and the one beside it prints the document as it is.
+  // This printer is stopped, and the one beside it prints the document as it is.
   const [only, ...others] = rows.filter((row) => row.chosen);
   const instead = chosen === 1 && others.length === 0 && only?.stopped ? only.nearest : undefined;
   if (instead?.here && !instead.inPart)
@@ -179,7 +180,7 @@ function Print({ screen }: { readonly screen: ListScreen }) {
   return <Act keys="##" kind="main" icon={IconPrinter} label={say("kiosk.print.jobs", { n: chosen })} sum={money(total)} />;
 }
 
-/** Chooses everything and goes on to its price; the sum stands on the button where the page has all of it. */
+/** Chooses everything and goes on to its price; the sum is on the button where the page has all of it. */
 function PrintAll({ screen: { rows, jobs } }: { readonly screen: ListScreen }) {
   const { say, money } = useWording();
   const sum = rows.reduce<number | undefined>(

@@ -21,7 +21,7 @@ export interface Live {
 
 type LiveData = Required<Pick<Live, "screen" | "printers" | "cards">>;
 
-/** Follows the screen once this page stands for a terminal. */
+/** Follows the screen once this page is bound to a terminal. */
 export function useLive(bound: boolean): Live {
   const [live, setLive] = useState<Live>({ lost: false });
   useEffect(() => {

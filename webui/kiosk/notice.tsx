@@ -9,6 +9,7 @@ import type { ScreenOf } from "./screens.ts";
 import { useJobWording } from "./job-wording.ts";
 import { legible, useWording } from "./wording.ts";
 
+/** Screen shown while a user's jobs are looked for. */
 export function Opening({ screen }: { readonly screen: ScreenOf<"opening"> }) {
   const { say } = useWording();
   return (
@@ -19,6 +20,7 @@ export function Opening({ screen }: { readonly screen: ScreenOf<"opening"> }) {
   );
 }
 
+/** Screen that shows a problem, with a button to go on. */
 export function Notice({ screen }: { readonly screen: ScreenOf<"notice"> }) {
   const { say, problem } = useJobWording();
   return (

@@ -15,6 +15,7 @@ interface PadProps {
   readonly begun: boolean;
 }
 
+/** Keypad with digits, * and #; the last two are disabled until `begun`. */
 export function Pad({ disabled = false, begun }: PadProps) {
   const { say } = useWording();
   return (

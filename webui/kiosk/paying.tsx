@@ -7,6 +7,7 @@ import ProblemText from "./problem-text.tsx";
 import type { Problem, ScreenOf } from "./screens.ts";
 import { useWording } from "./wording.ts";
 
+/** Button that pays the missing amount by card. */
 export function PayByCard({ missing }: { readonly missing: number }) {
   const { say, money } = useWording();
   return <Act keys="#" kind="main" icon={IconCreditCard} label={say("kiosk.by-card")} sum={money(missing)} />;
@@ -44,6 +45,7 @@ const Why = ({ problem }: { readonly problem: Problem }) => (
   </p>
 );
 
+/** Screen with the amount while the card terminal waits. */
 export function Paying({ screen }: { readonly screen: ScreenOf<"paying"> }) {
   const { say, money } = useWording();
   return (

@@ -20,6 +20,7 @@ interface PrinterStatesProps {
   readonly state?: string;
 }
 
+/** Lists the printers beside this screen, or those in `only`. `state` replaces the state that they report. */
 export function PrinterStates({ only, named = true, state }: PrinterStatesProps) {
   const { say } = useWording();
   const here = useContext(Context);

@@ -10,6 +10,7 @@ import { useWording, type Wording } from "./wording.ts";
 
 type PrintingScreen = ScreenOf<"releasing" | "stopped">;
 
+/** Screen with the progress of a print, and the button to leave. */
 export function Printing({ screen }: { readonly screen: ScreenOf<"releasing"> }) {
   const { say } = useWording();
   return (
@@ -28,6 +29,7 @@ export function Printing({ screen }: { readonly screen: ScreenOf<"releasing"> })
   );
 }
 
+/** Screen for a stopped printer: its reasons, and buttons to leave, to wait or, once allowed, to stop. */
 export function Stopped({ screen }: { readonly screen: ScreenOf<"stopped"> }) {
   const { say, count, reasons, printerName } = useWording();
   const { mayStop, printer, expected, impressions, stopping } = screen;
@@ -50,7 +52,7 @@ export function Stopped({ screen }: { readonly screen: ScreenOf<"stopped"> }) {
       <Rail>
         <Act keys="*" icon={IconLogout} label={say("kiosk.stopped.leave")} />
         {mayStop && <Act keys="1" icon={IconHourglass} label={say("kiosk.stopped.wait")} />}
-        {/* The box asks a printer how it is less often than the job that stands in it. */}
+        {/* The box asks a printer how it is less often than it asks about the job in it. */}
         <PrinterStates only={[printer]} state="stopped" />
         {mayStop && <Act keys="2" kind="main" icon={IconReceiptRefund} label={say("kiosk.stopped.stop")} />}
       </Rail>

@@ -13,6 +13,7 @@ export interface SimulationState {
   readonly toggle: () => void;
 }
 
+/** Keeps whether the strip is open, also over a reload; at first it is open where the window has room. */
 export function useSimulation(): SimulationState {
   const [open, setOpen] = useState(() => (localStorage.getItem(keptOpen) ?? (matchMedia(roomy).matches ? "yes" : "no")) === "yes");
   const toggle = (): void => {
@@ -22,7 +23,7 @@ export function useSimulation(): SimulationState {
   return { open, toggle };
 }
 
-/** `acted`: a card was held up, and a strip that covers the screen makes way for what it shows. */
+/** Shows the strip. `acted`: a card was held up, and a strip that covers the screen makes way for what it shows. */
 export function Simulation({ acted }: { readonly acted: () => void }) {
   return <Strip acted={() => (matchMedia(roomy).matches ? undefined : acted())} />;
 }

@@ -13,7 +13,7 @@ import { StoppedPrinters } from "./printers.tsx";
 import type { DoorScreen, Problem, ScreenOf } from "./screens.ts";
 import { legible, useWording } from "./wording.ts";
 
-/** The page stands before its code does, and most people have a card. */
+/** QR code for phones, loaded later: the page is shown without waiting for it, and most users have a card. */
 const Code = lazyComponent(() => import("../shared/code.tsx").then((file) => file.default), {
   coming: <svg className={phone.code} aria-hidden />,
 });

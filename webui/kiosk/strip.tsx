@@ -104,7 +104,7 @@ function Keys() {
   );
 }
 
-/** In the smallest unit of prices. */
+/** Values of the simulated coins, in the smallest unit of prices. */
 const coins = [1_000, 2_000, 5_000, 10_000, 20_000, 50_000];
 
 function Coins() {

@@ -8,7 +8,7 @@ import { Erase, Keyboard } from "./keyboard.tsx";
 import css from "./login.module.css";
 import { useWording } from "./wording.ts";
 
-/** A phone that stands for a screen brings a keyboard of its own. */
+/** Media query for a phone that serves as a screen: it brings a keyboard of its own. */
 const upright = "(orientation: portrait)";
 
 /** Smallest screen, as in login.module.css: seven keys to a row are a finger's breadth each. */
