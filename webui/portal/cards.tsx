@@ -8,7 +8,7 @@ import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { Folded } from "./folded.tsx";
 
-/** Refresh interval while a user stands at a reader: an unknown card sends no news. */
+/** Refresh interval while a user waits at a reader: an unknown card sends no news. */
 const readEveryMs = 1_000;
 
 type CardChange = { readonly add: string } | { readonly remove: string } | { readonly wait: string } | { readonly is: "mine" | "not-mine" };

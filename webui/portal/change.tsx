@@ -24,7 +24,7 @@ export function Change({ job }: { readonly job: MyJobView }) {
   const { mutate, error } = useMutation({
     mutationFn: (body: JobChange) => ask("PATCH /api/v1/me/jobs/{job}", { params: { job: job.id }, body }),
     onSettled: () => client.invalidateQueries({ queryKey: ["me", "jobs"] }),
-    // One after the other: of two quick taps the later one stands.
+    // One after the other: of two quick taps the later one counts.
     scope: { id: job.id },
   });
   return (
@@ -134,7 +134,7 @@ function Paper({ job, choose }: { readonly job: MyJobView; readonly choose: (pap
   return <Choice label={say("portal.paper")} value={job.paper} options={options} offered={job.papers} choose={choose} />;
 }
 
-/** More are typed: nobody looks for one tile among hundreds. */
+/** Most pages that are shown as tiles. More are typed: users do not look for one tile among hundreds. */
 const mostTiles = 48;
 
 /** Tapped one by one, or written; none is all of them. Half a list of pages is none: it is taken when it is left, or Enter is pressed. */

@@ -1,4 +1,4 @@
-// A part of the account page that is folded until somebody wants it; what was typed in it stays when it is folded again.
+// A part of the account page that is folded until the user opens it; what was typed in it stays when it is folded again.
 import { Stack, Title } from "@mantine/core";
 import { IconChevronDown } from "@tabler/icons-react";
 import { type ReactNode, useState } from "react";

@@ -1,4 +1,4 @@
-// Gives credit to somebody else, where the site lets people do so.
+// Gives credit to another user, where the site allows it.
 import { Button, Text, TextInput } from "@mantine/core";
 import { useState } from "react";
 import { useMoneyAct } from "../shared/act.ts";

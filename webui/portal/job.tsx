@@ -180,7 +180,7 @@ function usePlace({ places }: MyJobView): {
   };
 }
 
-/** Pages, place and price stand on the button, and are what is printed and charged. */
+/** Button that releases a job. The pages, printer and price on it are what is printed and charged. */
 function Release({ job, explained }: { readonly job: MyJobView; readonly explained: boolean }) {
   const { say, money, printerName } = useWords();
   const client = useQueryClient();

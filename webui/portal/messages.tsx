@@ -13,6 +13,7 @@ export const useMessages = () => {
   return data?.messages.toReversed() ?? [];
 };
 
+/** Shows the user's notifications: all, or only those to be confirmed. */
 export function Messages({ all }: { readonly all: boolean }) {
   const { say } = useWords();
   const client = useQueryClient();

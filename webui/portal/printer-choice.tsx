@@ -9,7 +9,7 @@ const kept = "quoin-printer";
 const keptCode = "quoin-printer-code";
 const followers = new Set<() => void>();
 
-/** A printer's code, read by a phone's camera, opens the portal with that printer chosen; its screen adds what says that somebody stands there. */
+/** Chooses the printer whose QR code opened the portal. A code on the printer's screen also shows that the user is there. */
 function scanned(): void {
   const asked = new URLSearchParams(location.search);
   const printer = asked.get("printer");
@@ -33,11 +33,13 @@ function set(printer: string): void {
   for (const changed of followers) changed();
 }
 
+/** Chooses a printer, and remembers it on this device. */
 export function choosePrinter(printer: string): void {
   localStorage.setItem(kept, printer);
   set(printer);
 }
 
+/** Returns the printer that was chosen on this device; null before the first choice. */
 export const useChosenPrinter = (): string | null =>
   useSyncExternalStore(
     (changed) => {
@@ -90,6 +92,7 @@ export const wrapped = {
 } as const;
 
 const states = ["idle", "processing", "stopped", "unreachable"] as const;
+/** Returns a printer's state where the portal has a word for it, else "unknown". */
 export const wordOfPrinter = (state: string): (typeof states)[number] | "unknown" => states.find((each) => each === state) ?? "unknown";
 
 /** Name of a printer, with its state where that matters. */

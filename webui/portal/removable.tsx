@@ -11,11 +11,13 @@ import { Job, type Props } from "./job.tsx";
 /** Long enough to read the line and press; a job deleted for good is sent again in a moment. */
 const undoWithinS = 10;
 
+/** Returns the act that deletes the user's jobs one after the other, each with time for an undo. */
 export const useRemove = () =>
   useAct(async (ids: readonly string[]) => {
     for (const job of ids) await ask("DELETE /api/v1/me/jobs/{job}", { params: { job }, query: { undo: undoWithinS } });
   });
 
+/** Shows a waiting job, or the undo in its place while it is being deleted. */
 export function Removable({ job, chosen }: Pick<Props, "job" | "chosen">) {
   const removing = useRemove();
   const keeping = useAct(() => ask("POST /api/v1/me/jobs/{job}/keep", { params: { job: job.id } }));

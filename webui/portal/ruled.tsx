@@ -47,6 +47,7 @@ export function InBlack({
   );
 }
 
+/** Says what rules change in a job at a printer, with buttons to keep its colours or to move to a cheaper printer. */
 export function Ruled({ job, place, move }: Props) {
   const { say, money, printerName } = useWords();
   const keeping = useColors(job, { asSent: true });

@@ -23,9 +23,10 @@ const endings: Readonly<Record<string, string>> = {
   "image/tiff": ".tif,.tiff",
   "text/plain": "text/plain,.txt,.log,.csv,.md",
 };
+/** Returns the `accept` attribute of a file field for the formats that the box takes. */
 export const accepted = (formats: readonly string[] = []): string => [always, ...formats.flatMap((format) => endings[format] ?? [])].join();
 
-/** `size`: large where the page has nothing else. */
+/** Button that chooses files and uploads them. `size`: large where the page has nothing else. */
 export function SendButton({ me, size = "md" }: { readonly me: MeView | undefined; readonly size?: "md" | "lg" }) {
   const { say } = useWords();
   const client = useQueryClient();

@@ -42,6 +42,7 @@ function change(all: readonly Sending[], refused = now.refused): void {
 
 const become = (key: number, state: Sending["state"]): void => change(now.all.map((one) => (one.key === key ? { ...one, state } : one)));
 
+/** Returns the uploads of this page, and draws the component again when they change. */
 export const useSendings = (): Sendings =>
   useSyncExternalStore(
     (told) => {
@@ -51,7 +52,7 @@ export const useSendings = (): Sendings =>
     () => now,
   );
 
-/** `most`: the largest document the box takes, where it is known. */
+/** Queues files for upload. `most`: the largest document the box takes, where it is known. */
 export function add(files: readonly File[], most: number | undefined, client: QueryClient): void {
   const taken = files.slice(0, mostAtOnce);
   const added = taken.map((file) => ({ key: keys++, file, name: plainName(file.name), state: judged(file, most) }));
@@ -76,11 +77,13 @@ export function sendAgain(key: number, client: QueryClient): void {
   void next(client);
 }
 
+/** Cancels an upload, and stops its request where it is under way. */
 export function cancel(key: number): void {
   if (current?.key === key) current.stop();
   become(key, { is: "canceled" });
 }
 
+/** Removes an upload from the list. */
 export const forget = (key: number): void => change(now.all.filter((one) => one.key !== key));
 
 addEventListener("beforeunload", (event) => {

@@ -9,7 +9,7 @@ import { PrinterChoice } from "./printer-choice.tsx";
 /** Refresh interval: the box tells a page only about its user's own documents. */
 const refreshMs = 30_000;
 
-/** `alone`: nothing of the user's own waits, so that the printer is chosen here. */
+/** Lists the jobs of others that the user may print. `alone`: nothing of the user's own waits, so that the printer is chosen here. */
 export function SharedJobs({ alone }: { readonly alone: boolean }) {
   const { say } = useWords();
   const { data } = useQuery({

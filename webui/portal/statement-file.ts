@@ -7,6 +7,7 @@ import { defined } from "../shared/defined.ts";
 import type { Words } from "../shared/words.tsx";
 
 const kinds = ["charge", "refund", "top-up", "adjustment"] as const;
+/** Returns the kind of a statement's row; an unknown one counts as an adjustment. */
 export const kindOf = (kind: string): (typeof kinds)[number] => kinds.find((each) => each === kind) ?? "adjustment";
 
 type StatementQuery = { readonly search?: string; readonly printed?: boolean };
@@ -29,13 +30,15 @@ async function whole<R extends { readonly id: string }>(
   }
 }
 
+/** Fetches all pages of the user's statement; `loaded` hears how many rows have come. */
 export const wholeStatement = (loaded: (rows: number) => void): Promise<readonly MyStatementRow[]> =>
   whole(async (page) => (await ask("GET /api/v1/me/statement", { query: page })).rows, loaded);
 
-/** `asked`: what the page searches for. */
+/** Fetches all pages of the user's history. `asked`: what the page searches for. */
 export const wholeHistory = (asked: StatementQuery, loaded: (rows: number) => void): Promise<readonly MyEndedJobView[]> =>
   whole(async (page) => (await ask("GET /api/v1/me/history", { query: { ...asked, ...page } })).jobs, loaded);
 
+/** Writes the rows of a statement as CSV, with amounts in whole units of the currency. */
 export function statementFile({ say, date, language, printerName }: Words, rows: readonly MyStatementRow[]): string {
   const heads = ["at", "kind", "document", "printer", "pages", "reason", "amount", "refunded", "balance"] as const;
   const cells = ({
@@ -63,6 +66,7 @@ export function statementFile({ say, date, language, printerName }: Words, rows:
   return csvOf(language, [heads.map((head) => say(`portal.file.${head}`)), ...rows.map(cells)]);
 }
 
+/** Writes ended jobs as CSV, with a column for each extra field that any of them has. */
 export function historyFile(words: Words, jobs: readonly MyEndedJobView[]): string {
   const { say, date, language, printerName } = words;
   const heads = ["at", "document", "printer", "pages", "reason", "amount", "refunded"] as const;

@@ -1,5 +1,5 @@
 // Systems of users' devices, with the printer's address in the form of each.
-/** In this order a browser's own words are looked through: Android calls itself Linux, too. */
+/** Patterns of user agents, tried in this order: Android calls itself Linux, too. */
 const agents = { windows: /Windows/, ios: /iPhone|iPad/, mac: /Mac OS X/, android: /Android/, chromeos: /CrOS/, linux: /Linux/ } as const;
 
 export type System = keyof typeof agents;

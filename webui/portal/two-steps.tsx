@@ -1,4 +1,4 @@
-// Two-step sign-in on the account page of somebody with a role.
+// Two-step sign-in on the account page of a user with a role.
 import { lazyComponent } from "../shared/lazy-component.tsx";
 import { useSession } from "../shared/session.tsx";
 import { useWords } from "../shared/words.tsx";

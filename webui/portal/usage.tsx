@@ -52,7 +52,7 @@ export function Usage() {
   );
 }
 
-/** A picture of the numbers that stand beside it, and no more than that. */
+/** Ring that pictures the numbers beside it, and says no more than they do. */
 function Ring({ of }: { readonly of: Services }) {
   let before = 0;
   return (

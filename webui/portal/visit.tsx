@@ -1,4 +1,4 @@
-// Page of somebody without an account: documents with their price, the payment, and the code with which they print.
+// Page of a visitor without an account: documents with their price, the payment, and the code with which they print.
 import { ActionIcon, Box, Card, Group, NumberInput, Skeleton, Stack, Text, Title } from "@mantine/core";
 import { IconTrash } from "@tabler/icons-react";
 import { keepPreviousData, useQuery } from "@tanstack/react-query";

@@ -12,7 +12,7 @@ interface Props {
   readonly price: number;
 }
 
-/** The same job at the same price is explained once: with each change on the box, forty documents would be asked about one by one. */
+/** Explains a job's price, once for the same job and price: else each change on the box would ask about forty documents one by one. */
 export function Why({ job: { places: _, ...job }, printer, price }: Props) {
   const { data, isPending } = useQuery({
     queryKey: ["why", job, price],
