@@ -33,7 +33,7 @@ export function keysOf(face: string): { readonly first: readonly string[]; reado
 
 const subjectOf = (key: string): string => key.split(".", 1)[0] ?? key;
 
-/** Keys that stand in a source whole, or begin as a template of it does: `money.${kind}`. */
+/** Finds the keys that a source names whole, or begin as a template of it does: `money.${kind}`. */
 export function keysIn(source: string): string[] {
   const whole = [...source.matchAll(/"([\w.-]+)"/g)].map(([, key]) => key ?? "").filter((key) => Object.hasOwn(en, key));
   const begun = [...source.matchAll(/`([\w-]+\.[\w.-]*)\$\{/g)].flatMap(([, start]) => all.filter((key) => key.startsWith(start ?? "")));

@@ -18,7 +18,7 @@ export default defineConfig({
   build: {
     outDir: join(here, "dist"),
     emptyOutDir: true,
-    // A strict policy lets no script stand in a page.
+    // A strict policy allows no inline script.
     modulePreload: { polyfill: false },
     assetsInlineLimit: 0,
     rolldownOptions: {

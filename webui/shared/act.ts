@@ -4,6 +4,7 @@ import { useRef } from "react";
 import { newKey, OutOfReach, Problem } from "./api.ts";
 import { withProof } from "./proof.ts";
 
+/** Returns a mutation for an act; after it, successful or not, all queries are fetched anew. */
 export function useAct<Given = void, Answer = unknown>(
   act: (given: Given) => Promise<Answer>,
   done?: (answer: Answer, given: Given) => void,

@@ -34,8 +34,10 @@ let firstSeen: number | undefined;
 
 /** The page's own word, told at sign-in: the box changes nothing without it. */
 export const keepWord = (word: string): void => void (csrf = word);
+/** Sets the language in which the box is asked to answer. */
 export const askIn = (tag: string): void => void (language = tag);
 
+/** Returns the headers of every request: the CSRF token and the language, where they are known. */
 export const headers = (): Record<string, string> => ({
   ...(csrf === "" ? {} : { "quoin-csrf": csrf }),
   ...(language === "" ? {} : { "accept-language": language }),
@@ -46,6 +48,7 @@ export const firstRevision = (): number | undefined => firstSeen;
 
 type Options<N extends RouteName> = ClientInput<Contract[N]> & { readonly key?: string; readonly signal?: AbortSignal };
 
+/** Calls a route of the API. Throws {@link Problem} where the box refuses, {@link OutOfReach} where it does not answer. */
 export async function ask<N extends RouteName>(
   name: N,
   ...[options]: object extends Options<N> ? [options?: Options<N>] : [options: Options<N>]
@@ -75,6 +78,7 @@ export async function ask<N extends RouteName>(
   return (await heard(answer)) as ClientAnswer<Contract[N]>;
 }
 
+/** Reads the JSON of an answer. Throws {@link Problem} for a status of failure, {@link OutOfReach} where it is no JSON. */
 export async function heard(answer: Response): Promise<unknown> {
   const said: unknown = await answer.json().catch((cause: unknown) => {
     throw new OutOfReach(`answered ${answer.status} without words`, { cause });
@@ -83,6 +87,7 @@ export async function heard(answer: Response): Promise<unknown> {
   return said;
 }
 
+/** Builds the URL of a route from its parameters and its query; undefined values are left out. */
 export function address(
   name: RouteName,
   params: Readonly<Record<string, string>> = {},

@@ -1,4 +1,4 @@
-// Return from a sign-in service: what stands behind the page's address, and the page that was wanted before.
+// Return from a sign-in service: what follows the page's address, and the page that was wanted before.
 import type { Key } from "../../daemon/words/index.ts";
 
 /** Address of the page that a person wanted, while they are at the service. */
@@ -27,6 +27,7 @@ export function takeArrival(): Arrival | undefined {
   return proof === undefined ? { refusal: refusals[outcome] ?? "refused.provider-refused" } : { proof };
 }
 
+/** Remembers the current page, to return to it after a sign-in service. */
 export const keepWanted = (): void => sessionStorage.setItem(wantedKey, location.pathname + location.search);
 
 /** Gives the page the address that was wanted: the service sends everybody back to the first one. */

@@ -1,4 +1,4 @@
-// Banner over every page while its box is cut off from the others: what works meanwhile.
+// Banner over every page while its box is cut off from the others: what still works.
 import { IconPlugConnectedX } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { ask } from "./api.ts";

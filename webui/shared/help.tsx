@@ -8,6 +8,7 @@ import { useWords } from "./words.tsx";
 /** One tab for the manual, however often help is asked for. */
 export const helpTab = "quoin-help";
 
+/** Icon that opens a place of the manual in the reader's language. */
 export function HelpButton({ place }: { readonly place: HelpAddress }) {
   const { say, language } = useWords();
   return (

@@ -4,6 +4,6 @@ import type { ComponentType } from "react";
 import { lazyComponent } from "./lazy-component.tsx";
 import { Lost } from "./states.tsx";
 
-/** `height`: about what it will have, so that nothing jumps. */
+/** Loads a section when it is first shown. `height`: about what it will have, so that nothing jumps. */
 export const lazySection = <Props extends object>(load: () => Promise<ComponentType<Props>>, height = 320): ComponentType<Props> =>
   lazyComponent(load, { coming: <Skeleton h={height} />, lost: (again) => <Lost again={again} /> });

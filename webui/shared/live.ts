@@ -20,7 +20,7 @@ export function useLive(): boolean {
     let timer: ReturnType<typeof setTimeout> | undefined;
     let quiet: ReturnType<typeof setTimeout> | undefined;
     let isWaiting = false;
-    /** At once, and of a run of changes the rest together. */
+    /** Fetches all data anew: at once for the first of a run of changes, and once for the rest together. */
     const again = (): void => {
       isWaiting = quiet !== undefined;
       if (isWaiting) return;

@@ -1,4 +1,4 @@
-// Dialog that asks somebody for their password again, before a large amount or their second factor is changed.
+// Dialog that asks a user for their password again, before a large amount or their second factor is changed.
 import { Button, Group, Modal, PasswordInput, Stack, Text } from "@mantine/core";
 import { useMutation } from "@tanstack/react-query";
 import { useEffect, useState } from "react";

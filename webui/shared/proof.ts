@@ -9,6 +9,7 @@ let prover: Prover | undefined;
 /** Dialog of this page; undefined: it is gone. */
 export const proveWith = (next: Prover | undefined): void => void (prover = next);
 
+/** Runs an act; where the box answers `proof-needed`, asks the user for the proof and runs it once more. */
 export async function withProof<Answer>(act: () => Promise<Answer>): Promise<Answer> {
   try {
     return await act();

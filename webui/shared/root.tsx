@@ -50,7 +50,7 @@ const unpaintedMs = 3_000;
 /** A box that answers sooner saves the page from being drawn twice. */
 const answerMs = 400;
 
-/** `asked`: what the first view needs to know. The box is asked while the sentences come. */
+/** Renders a page. `asked`: what the first view needs to know. The box is asked while the sentences come. */
 export async function show(page: ReactNode, catalogues: Catalogues, asked: readonly FetchQueryOptions[] = []): Promise<void> {
   const language = firstLanguage();
   askIn(language);

@@ -12,7 +12,7 @@ import { useWords } from "./words.tsx";
 
 const key = ["me", "second-factor"];
 
-/** `done`: shown once the factor is on, below the recovery codes. */
+/** Sets up and manages the user's second factor. `done`: shown once the factor is on, below the recovery codes. */
 export function SecondFactor({ done }: { readonly done?: ReactNode }) {
   const { say } = useWords();
   const client = useQueryClient();

@@ -1,7 +1,10 @@
 // Uploads a file with its progress, which fetch does not report.
 import { headers, OutOfReach, Problem } from "./api.ts";
 
-/** `told` hears whole percents. Throws {@link Problem} with the box's own words, {@link OutOfReach} where the line was cut or `request` aborted. */
+/**
+ * Uploads a file; `told` hears whole percents.
+ * Throws {@link Problem} with the box's own words, {@link OutOfReach} where the line was cut or `request` aborted.
+ */
 export function sendFile(
   request: XMLHttpRequest,
   to: string,

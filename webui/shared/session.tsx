@@ -110,6 +110,7 @@ function Reads({ language }: { readonly language: string | undefined }) {
   return null;
 }
 
+/** Returns the session of the signed-in user; throws outside a signed-in page. */
 export function useSession(): SessionView {
   const session = useContext(Context);
   if (!session) throw new Error("nobody is signed in here");
@@ -126,6 +127,7 @@ function become(client: QueryClient, session: SessionView, isSame: boolean): voi
 /** A new page: all that this one knew, running uploads included, is dropped. */
 const leave = (): void => location.reload();
 
+/** Returns the function that ends the session, and goes on to the address that the box names, if any. */
 export const useSignOut = (): (() => Promise<void>) => async () => {
   // If the box did not get the request, the user is still signed in, and the page must show that.
   const out = await ask("DELETE /api/v1/session").catch((error: unknown) => {

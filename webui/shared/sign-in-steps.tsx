@@ -11,7 +11,7 @@ import { useWords } from "./words.tsx";
 
 interface ArrivalProps {
   readonly entered: (session: SessionView) => void;
-  /** Shown where the service signed nobody in. */
+  /** Content for the case that the service signed no user in. */
   readonly children: ReactNode;
 }
 
@@ -51,6 +51,7 @@ interface CodeProps {
   readonly entered: (session: SessionView) => void;
 }
 
+/** Form for the code of a second factor; a refused code is cleared. */
 export function CodeStep({ send, entered }: CodeProps) {
   const { say } = useWords();
   const [code, setCode] = useState("");

@@ -6,6 +6,7 @@ import { OutOfReach, Problem } from "./api.ts";
 import { type Tone, toneColor } from "./theme.ts";
 import { useWords } from "./words.tsx";
 
+/** Spinner for a page that waits for its first answer. */
 export function Opening() {
   const { say } = useWords();
   return (
@@ -84,6 +85,9 @@ export function State({ tone, children }: { readonly tone: Tone; readonly childr
 }
 
 const printerTones: Readonly<Record<string, Tone>> = { idle: "ready", processing: "ready", stopped: "needs", unreachable: "cutoff" };
-/** `uri`: its address, where it is at hand: the state of a printer that is only counted says nothing. */
+/**
+ * Returns the tone of a printer's state.
+ * `uri`: its address, where it is at hand: the state of a printer that is only counted says nothing.
+ */
 export const toneOfPrinter = (state: string, uri?: string): Tone =>
   (uri?.startsWith("counted:") ? undefined : printerTones[state]) ?? "unknown";

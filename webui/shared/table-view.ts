@@ -10,7 +10,7 @@ export interface Sort {
 export interface View {
   readonly filter: string;
   readonly sort: Sort | undefined;
-  /** Keys; undefined: nobody has chosen columns. */
+  /** Keys of the hidden columns; undefined: the user has not chosen any. */
   readonly hidden: readonly string[] | undefined;
   readonly setFilter: (filter: string) => void;
   readonly sortBy: (key: string) => void;
@@ -21,9 +21,10 @@ export interface View {
 const next = (now: Sort | undefined, key: string): Sort | undefined =>
   now?.key !== key ? { key, down: false } : now.down ? undefined : { key, down: true };
 
-/** In the address, where every column was chosen. */
+/** Value in the address for "no column is hidden". */
 const nothing = "-";
 
+/** Reads a list's filter, order and hidden columns from the address, and returns them with their setters. */
 export function useView(): View {
   const [search, setSearch] = useSearchParams();
   const set = (name: string, value: string): void =>
@@ -54,6 +55,7 @@ export function useView(): View {
 
 /** "Salle 9" before "Salle 10", é beside e. */
 const collators = new Map<Language, Intl.Collator>();
+/** Returns the cached collator of a language: numbers sort by value, case and accents do not count. */
 export function collatorOf(language: Language): Intl.Collator {
   const made = collators.get(language) ?? new Intl.Collator(language, { numeric: true, sensitivity: "base" });
   collators.set(language, made);

@@ -37,7 +37,7 @@ export interface Column<Row> {
   readonly strong?: true;
   /** Holds a button for each row: its head is read to people who cannot see it, and no file has it. */
   readonly act?: true;
-  /** Not shown until somebody chooses it; files have it. */
+  /** Marks a column that is hidden until the user chooses it; files have it. */
   readonly seldom?: true;
 }
 
@@ -55,7 +55,7 @@ export interface TableProps<Row> {
   /** Absent while they are not known yet. */
   readonly rows: readonly Row[] | undefined;
   readonly keyOf: (row: Row) => string;
-  /** Rows that somebody has to look at: the first ones on a phone. */
+  /** Says whether a row needs attention: such rows come first on a phone. */
   readonly isUrgent?: (row: Row) => boolean;
   readonly empty: { readonly title: string; readonly hint: ReactNode };
   readonly tools?: ReactNode;
@@ -73,6 +73,7 @@ export interface TableProps<Row> {
 /** Drawn at once; the rest when asked. */
 const atOnce = 200;
 
+/** Table with its tools. It filters and sorts the rows itself, unless they are `partial`: then it shows them as given. */
 export function DataTable<Row>(props: TableProps<Row>) {
   const { name, columns, rows, keyOf, isUrgent, empty, selection, partial } = props;
   const { say, language } = useWords();

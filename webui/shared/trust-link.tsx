@@ -7,7 +7,7 @@ import { useWords } from "./words.tsx";
 export function TrustLink() {
   const { say } = useWords();
   const { data } = useQuery({ queryKey: ["trust"], queryFn: () => ask("GET /api/v1/trust") });
-  // Its place is kept: what stands around it does not move when the answer comes.
+  // Its place is kept: what is around it does not move when the answer comes.
   return (
     <Center mih={24}>
       {data?.source === "own" && data.https !== undefined && (

@@ -19,8 +19,10 @@ interface UndoableAct {
 const readMs = 15_000;
 
 const Context = createContext<(undoable: UndoableAct) => void>(() => undefined);
+/** Returns the function that shows the notice of an act, with its undo. */
 export const useUndo = (): ((undoable: UndoableAct) => void) => useContext(Context);
 
+/** Provider for {@link useUndo}: shows the notice of the latest act. */
 export function Undoing({ children }: { readonly children: ReactNode }) {
   const [undoable, setUndoable] = useState<UndoableAct>();
   return (

@@ -1,4 +1,4 @@
-// Time in a list as people say it, on one line, however many columns stand beside it; to the second under the pointer.
+// Time in a list as people say it, on one line, however many columns are beside it; to the second under the pointer.
 import { Text } from "@mantine/core";
 import { useSyncExternalStore } from "react";
 import { formatRecent } from "../../daemon/words/recent.ts";

@@ -51,8 +51,10 @@ export const learnPart = (language: Language, part: Part): Promise<boolean> =>
     () => false,
   );
 
+/** Returns the language that a page begins with: the one chosen on this device, else the browser's. */
 export const firstLanguage = (): Language => languageOf(localStorage.getItem(kept) ?? navigator.language);
 
+/** Provider for {@link useWords}: keeps the page's language, and loads a catalogue before it switches to it. */
 export function WordsProvider({ catalogues, children }: { readonly catalogues: Catalogues; readonly children: ReactNode }) {
   const [own, setOwn] = useState(firstLanguage);
   const [lent, setLent] = useState<Language | undefined>();
@@ -106,6 +108,7 @@ export function WordsProvider({ catalogues, children }: { readonly catalogues: C
 /** The place's own zone; undefined before the box has said it. */
 export const useZone = (): string | undefined => useContext(Zone);
 
+/** Returns the sentences and formats of the page's language, with the box's currency, time zone and printer titles. */
 export function useWords(): Words {
   const words = useContext(Context);
   const currency = useContext(Currency);
