@@ -313,7 +313,7 @@ export const menuFor = (may: HasPermission): readonly MenuHead[] =>
     return first ? [{ ...head, entries: [first, ...others] }] : [];
   });
 
-/** Finds the menu entry of a page, with the pages shown as tabs beside it; none where the page is alone. */
+/** Finds the menu entry of a page, with the pages shown as tabs beside it; undefined where the menu does not have the page. */
 export const entryOf = (at: string, may: HasPermission): MenuEntry | undefined =>
   menuFor(may)
     .flatMap((head) => head.entries)
