@@ -81,7 +81,7 @@ export interface Printing {
   readonly arrivals: Arrivals;
   readonly releases: Releases;
   readonly monitor: PrinterMonitor;
-  /** Told where this box listens, once it does. */
+  /** Guard of printers' addresses; it is given this box's ports once the box listens. */
   readonly guard: Guard;
   readonly delivery: Delivery;
   readonly pages: PageCounts;
@@ -101,7 +101,7 @@ export interface Printing {
   readonly printed: (job: JobId) => AsyncIterable<Uint8Array> | undefined;
   /** Reason why the document of a job is out of reach now. */
   readonly away: (job: Pick<Job, "spoolBox" | "copy">) => AwayBox | undefined;
-  /** Calls whenever what stands at printers and where documents are may be another. The answer ends it. */
+  /** Calls whenever the condition of printers or the places of documents may have changed. The answer ends it. */
   readonly follow: (changed: () => void) => () => void;
   /** Absent: the settings enable no simulated devices. */
   readonly simulated?: SimulatedPrinters;
@@ -111,7 +111,7 @@ export interface Printing {
 
 /** A printer that answers again, or a reservation a crash left, is looked after this often: well inside the two minutes promised. */
 const recoverEveryMs = 10_000;
-/** A sender stands at the printer of a direct queue: it should go on soon after it was switched on. */
+/** Interval of new tries: a sender waits at the printer of a direct queue, which should go on soon after it was switched on. */
 const tryAgainEveryMs = 5_000;
 /** Paper and toner change slowly; a terminal shows the state it heard last. */
 const askPrintersEveryMs = 60_000;
@@ -119,6 +119,7 @@ const askPrintersEveryMs = 60_000;
 const askStoppedEveryMs = 5_000;
 const hourMs = 60 * 60_000;
 
+/** Starts spool, printers, conversion, delivery, releases and intake, and registers each for the shutdown. */
 export async function startPrinting(parts: PrintingParts): Promise<Printing> {
   const { data, box, config, accounting, clock, random, log, shutdown } = parts;
   const spool = await spoolOf(parts);

@@ -53,7 +53,7 @@ export function likelyOfficeFormat(start: Uint8Array): DocumentFormat | undefine
   return typical.find(([entry]) => names.some((name) => entry.test(name)))?.[1];
 }
 
-/** An OpenDocument with a password says in its list of parts how they are encrypted (ODF 1.3 part 2 §4.4). */
+/** Says whether an OpenDocument has a password: its list of parts then says how they are encrypted (ODF 1.3 part 2 §4.4). */
 export const isLockedArchive = (archive: Uint8Array): boolean =>
   [...entriesIn(archive)].some(({ name, read }) => name === "META-INF/manifest.xml" && /<(?:\w+:)?encryption-data\b/.test(read()));
 

@@ -1,6 +1,6 @@
 // Writes small PDF files for the box's own prints: A4 pages in a font every PDF reader has (ISO 32000-1 §9.6.2.2).
 
-/** One page for each content stream, with the font Helvetica as `/F`. */
+/** Writes a PDF with one page for each content stream, and the font Helvetica as `/F`. */
 export function plainPdf(contents: readonly string[]): Uint8Array {
   const kids = contents.map((_, i) => `${4 + 2 * i} 0 R`).join(" ");
   const objects = [

@@ -13,7 +13,7 @@ const pdfWithin = 1024;
 /** A driver's PJL before the document is seldom longer. */
 const lookedAt = 4096;
 
-/** Preview pictures stand before the text of an office document; nothing else that is so large does. */
+/** Bytes searched in an archive: preview pictures come before the text of an office document; nothing else that is so large does. */
 const lookedAtInArchives = 1024 * 1024;
 
 const magics: readonly (readonly [start: string, format: DocumentFormat])[] = [
@@ -43,6 +43,7 @@ const languages: Readonly<Record<string, DocumentFormat>> = {
   POSTSCRIPT: "application/postscript",
 };
 
+/** Recognises a format by the start of a document; undefined: none that the box knows. */
 export function sniff(start: Uint8Array): DocumentFormat | undefined {
   const head = Buffer.from(start.buffer, start.byteOffset, Math.min(start.length, lookedAt)).toString("latin1");
   const [, format] = magics.find(([magic]) => head.startsWith(magic)) ?? [];
@@ -106,7 +107,7 @@ async function inArchive(start: Uint8Array, first: StreamStart["first"]): Promis
   return likelyOfficeFormat(await first(lookedAtInArchives));
 }
 
-/** With the way to print it, where there is one. */
+/** The refusal of a format, which names the program to print it from, where there is one. */
 function notPrinted(start: Uint8Array): Refusal {
   const reader = readerOf(textOf(start) ?? "");
   return refuse(reader === undefined ? "document-format-not-supported" : `document-for-${reader}`);

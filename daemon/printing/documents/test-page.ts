@@ -21,7 +21,7 @@ export interface TestPageParts {
 /** Time limit while the console waits: one page on a printer that must wake up first. */
 const testPageMs = 90_000;
 
-/** Refused `test-page-not-printed` with its reason where it did not come out, or where that is unknown. */
+/** Prints a test page. Refuses as `test-page-not-printed`, with the reason, where it did not come out or where that is unknown. */
 export async function printTestPage(
   { delivery, clock, random, log }: TestPageParts,
   printer: PrinterName,

@@ -31,7 +31,7 @@ const ofOthers = new RegExp(
   "i",
 );
 
-/** Undefined: it is what it looks like. */
+/** Finds the kind of program that a text belongs to: a browser, a mail program or another. Undefined: it is plain text. */
 export function readerOf(start: string): Reader | undefined {
   const text = start.trimStart().replaceAll("\r\n", "\n");
   if (webPage.test(text) || link.test(text)) return "browser";
@@ -53,5 +53,6 @@ const inXml: readonly (readonly [said: RegExp, format: DocumentFormat])[] = [
   [/<\?mso-application\s+progid="Excel\.Sheet"/, `${openxml}.spreadsheetml.sheet`],
 ];
 
+/** Recognises an office document that is one XML file; undefined: it is none. */
 export const officeFormatOf = (start: string): DocumentFormat | undefined =>
   start.trimStart().startsWith("<?xml") ? inXml.find(([said]) => said.test(start))?.[1] : undefined;

@@ -45,8 +45,10 @@ export interface ArrivalsDeps {
 /** A store that cannot commit is asked again this often. */
 const againMs = 1_000;
 
-/** On a direct queue a job this young goes on by itself, after a restart or a try in vain: its sender still stands there. An older one waits
- * for a card, so that nothing prints into an empty corridor. On a tracked queue, where no card is shown, every job goes on. */
+/**
+ * Age up to which a job on a direct queue goes on by itself, after a restart or a try in vain: its sender still waits there. An older one
+ * waits for a card, so that nothing prints into an empty corridor. On a tracked queue, where no card is shown, every job goes on.
+ */
 const resumeWithinMs = 10 * 60_000;
 
 /** After a try in vain: soon, for a sender waits; then ever rarer, for each try leaves a key, and a job is tried 200 times at most. */
@@ -56,7 +58,7 @@ const [firstAgainMs, lastAgainMs] = [10_000, 10 * 60_000];
 const looksAgain = 2;
 
 /** Records of jobs that arrive together are committed together: each commit costs the disk two flushes, which the next jobs wait for. A
- * client that asks meanwhile is answered from intake. */
+ * client that asks before the commit is answered from intake. */
 const gatherMs = 50;
 /** While more than a few still come, as when a bell rings, they are answered first, and nothing else is done for so long at most. */
 const [fewJobs, mostGatherMs] = [8, 500];
@@ -67,6 +69,7 @@ const lookingAtOnce = 32;
 /** Reason for following a job: its client sent or released it, a start found it in the spool or in the state, or a round tries it again. */
 type FollowReason = "sent" | "let go" | "found" | "resumed" | "once more";
 
+/** Takes each accepted job through recording, inspection and, without a card, release; tries again where a step failed. */
 export class Arrivals {
   readonly #deps: ArrivalsDeps;
   readonly #by: Actor;
@@ -95,8 +98,10 @@ export class Arrivals {
     this.#next(this.#deps.marksTwice?.() ? this.#lately.marked(job) : job, why);
   }
 
-  /** Its client let go of a job of the state, which goes on from where it stands: accepting it once more would bring back one that was
-   * canceled meanwhile. */
+  /**
+   * Resumes a job of the state that its client let go of, from its present step: accepting it once more would bring back one that was
+   * canceled since.
+   */
   again(job: Job): void {
     this.#next(job, "let go");
   }

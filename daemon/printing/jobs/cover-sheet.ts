@@ -33,11 +33,12 @@ export interface CoverSheets {
   followed(job: JobId, printer: PrinterName): void;
 }
 
-/** A printer that must wake up first; one that stands still is told of by the document. */
+/** Time limit for a cover sheet, enough for a printer that must wake up first; a stopped printer is reported by the document's delivery. */
 const withinMs = 90_000;
 /** A driver that does not end by then hangs, and others need the printer. */
 const hangsMs = 3 * withinMs;
 
+/** Creates the printing of cover sheets, and remembers which have no page behind them yet. */
 export function coverSheets({ accounting, language, zone, taking, own, clock, log }: CoverSheetParts): CoverSheets {
   /**
    * Owners and printers with a sheet and no page behind it. Without this the box would repeat the sheet with each try of the night, and a

@@ -10,9 +10,9 @@ export interface DeliveryLimits {
   readonly cancelAfterMs: number;
   /** Printing at all, without a page: queues of other senders at the printer, warming up, a person who wants to wait. */
   readonly baseMs: number;
-  /** On top for each impression: the slowest inkjet in photo mode takes 20 s. */
+  /** Extra time for each impression: the slowest inkjet in photo mode takes 20 s. */
   readonly perImpressionMs: number;
-  /** Never longer, whatever was ordered: someone must look at such a printer. */
+  /** Longest time, whatever was ordered: an operator must look at such a printer. */
   readonly mostMs: number;
 }
 
@@ -41,6 +41,7 @@ export type NextStep =
   | { readonly do: "offer" }
   | { readonly do: "cancel"; readonly why: "left-a-stopped-printer" | "stopped-too-long" | "too-slow" };
 
+/** Begins the watch on a delivery, with a time limit that grows with the expected impressions. */
 export const beginWatch = (now: number, expected: ExpectedPages, limits: DeliveryLimits): Watch => ({
   startedAt: now,
   limitMs: Math.min(limits.mostMs, limits.baseMs + expected.impressions * limits.perImpressionMs),
@@ -48,7 +49,7 @@ export const beginWatch = (now: number, expected: ExpectedPages, limits: Deliver
   left: false,
 });
 
-/** A printer that moves again starts anew: the next stop has its own two minutes. */
+/** Notes a printer's progress in the watch. One that moves again starts anew: the next stop has its own two minutes. */
 export function seeProgress(watch: Watch, progress: Progress, now: number): Watch {
   if (progress.state === "stopped") return watch.stoppedAt === undefined ? { ...watch, stoppedAt: now } : watch;
   if (watch.stoppedAt === undefined) return watch;
@@ -56,6 +57,7 @@ export function seeProgress(watch: Watch, progress: Progress, now: number): Watc
   return { ...moving, offered: false };
 }
 
+/** Decides the next step of a delivery: wait, offer to stop, or cancel. */
 export function nextStep(watch: Watch, now: number, limits: DeliveryLimits): NextStep {
   const end = watch.startedAt + watch.limitMs;
   if (now >= end) return { do: "cancel", why: "too-slow" };

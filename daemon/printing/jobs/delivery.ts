@@ -24,7 +24,7 @@ export interface DeliveryDeps {
     sending(job: JobId, record: { readonly reservation: ReservationId; readonly uri: string }): Promise<void>;
     handle(job: JobId, handle: string): Promise<void>;
   };
-  /** Told how the printer does that has a job now; undefined: the job is over. */
+  /** Called with the progress of the printer that has a job now; undefined: the job is over. */
   readonly heard?: (printer: PrinterName, progress: Progress | undefined) => void;
   readonly cover?: CoverSheets;
   readonly limits?: DeliveryLimits;
@@ -50,9 +50,9 @@ export interface Delivery {
     following: DeliveryObserver,
   ): Promise<Evidence>;
   /**
-   * After a restart, at the address the job was sent to, under the same policy for a printer that stands still. Sends nothing, so it waits for no other job: someone's money is
-   * set aside until the answer. `stop`: the printer is told to cancel it, as soon as it has answered. Throws Fault printer-failed while the
-   * printer cannot be reached.
+   * Asks after a restart what became of a job, at the address it was sent to, under the same policy for a stopped printer.
+   * Sends nothing, so it waits for no other job: the payer's money is set aside until the answer. `stop`: the printer is told to cancel it,
+   * as soon as it has answered. Throws Fault printer-failed while the printer cannot be reached.
    */
   recall(
     reservation: Pick<Reservation, "id" | "printer" | "quote">,
@@ -71,6 +71,7 @@ export interface Delivery {
 /** A driver answers an abort within its own limits (90 s for the slowest); beyond this it hangs, and nothing may hang with it. */
 const driverGraceMs = 180_000;
 
+/** Creates the delivery, with one queue for each printer. */
 export function createDelivery(deps: DeliveryDeps): Delivery {
   const { clock, log, deviceFor, record } = deps;
   const limits = deps.limits ?? usualLimits;

@@ -30,9 +30,10 @@ export interface CopiesDeps {
 const path = "keep";
 const askEveryMs = 5_000;
 const answersWithinMs = 4_000;
-/** Asked for at once; the others follow. */
+/** Number of copies that are asked for at once; the others follow. */
 const mostAtOnce = 50;
 
+/** Offers this box's waiting documents to other boxes, and keeps the copies that they offer. */
 export class DocumentReplicas {
   readonly #deps: CopiesDeps;
   readonly #by: Actor;

@@ -1,5 +1,5 @@
 // Measures how long each document has waited in this box. The wall clock cannot: a box without a battery starts years in the past, and
-// learns the date while documents wait. The machine's uptime counts, which nobody can set, and is kept over a restart.
+// learns the date while documents wait. The machine's uptime counts, which cannot be set, and is kept over a restart.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { JobId } from "../../domain/ids.ts";
@@ -28,6 +28,7 @@ interface StoredHoldTimes {
 const keepEveryMs = 60 * 60_000;
 const none: StoredHoldTimes = { boot: "", up: 0, waited: {} };
 
+/** The time that each document has waited, kept in a file. */
 export class HoldTimes {
   readonly #parts: HoldTimesParts;
   readonly #file: string;

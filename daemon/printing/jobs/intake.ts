@@ -59,7 +59,7 @@ export interface IntakeParts {
   readonly box: BoxId;
   readonly log: Log;
   readonly limits?: Partial<IntakeLimits>;
-  /** Told of each job once its bytes are durable, or were found so at a start. Must not throw and must not wait. */
+  /** Called with each job once its bytes are durable, or were found so at a start. Must not throw and must not wait. */
   readonly accepted: (job: Job, why: "sent" | "found") => void;
 }
 
@@ -87,8 +87,10 @@ interface OpenJob {
   stopTimer: () => void;
 }
 
+/** Creates the {@link Intake}. */
 export const createIntake = (parts: IntakeParts): Intake => new Intake(parts);
 
+/** Accepts jobs in one request or in several, within limits on open jobs and uploads for each client and in all. */
 export class Intake {
   readonly #parts: IntakeParts;
   readonly #limits: IntakeLimits;
@@ -180,7 +182,7 @@ export class Intake {
     });
   }
 
-  /** After a restart, before anything is taken: what becomes of each spool file, given what the state and the books know of its job. */
+  /** Decides what becomes of each spool file after a restart, before anything is taken, by what state and ledger know of its job. */
   async recover(fate: (id: JobId) => LeftoverState | Promise<LeftoverState>, which?: readonly JobId[]): Promise<RecoveryResult> {
     const counts = { accepted: 0, reopened: 0, removed: 0 };
     for (const id of which ?? (await this.#parts.spool.ids())) {
@@ -214,7 +216,7 @@ export class Intake {
     }
   }
 
-  /** One request at a time works on an open job, and its timer stands still meanwhile. */
+  /** Runs one request at a time on an open job; the job's timer is paused while it runs. */
   async #exclusively(id: JobId, act: (open: OpenJob) => Promise<Job | Refusal>): Promise<Job | Refusal> {
     const open = this.#open.get(id);
     if (!open) return this.#notOpen(id);

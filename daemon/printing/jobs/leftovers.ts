@@ -32,9 +32,9 @@ interface LeftoverParts {
 }
 
 /**
- * Takes up or destroys what the last run left. The spool knows whether a file is new; whether its job has ended, the state and the ledger
- * say, which saves one sync for each job. Where no box can answer now, it is asked again, and the result names the files that must be kept
- * meanwhile.
+ * Takes up or destroys what the last run left.
+ * The spool knows whether a file is new; whether its job has ended, the state and the ledger say, which saves one sync for each job. Where
+ * no box can answer now, it is asked again, and the result names the files that must be kept until then.
  */
 export async function settleSpool(parts: Parts, { spool, intake, documents }: LeftoverParts): Promise<(id: JobId) => boolean> {
   const { voters, clock, log, shutdown } = parts;

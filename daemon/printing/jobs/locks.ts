@@ -50,6 +50,7 @@ const openMs = 5 * 60_000;
 /** Says whether the visit continues in which the secret was typed. */
 export type VisitLasts = () => boolean;
 
+/** Unlocks jobs by password or PIN, here or at the box that has the document. */
 export class Locks {
   readonly #parts: LocksParts;
   readonly #busy = new Set<JobId>();
@@ -124,7 +125,7 @@ export class Locks {
     if (isRefusal(opened)) return opened;
     const cancel = (id: JobId) => accounting.propose({ name: "cancel-job", job: id, reason: "opened with its password", by });
     try {
-      // Meanwhile the job may have been deleted, or given to another user.
+      // The job may have been deleted since, or given to another user.
       const now = accounting.ask({ name: "job", id: job.id });
       const queue = now && accounting.ask({ name: "queue", queue: now.queue });
       if (!queue || !isHeld(now)) return refuse("job-not-possible");

@@ -50,6 +50,7 @@ interface Stop {
   by?: Actor;
 }
 
+/** Ends the open reservations of this box that no running release looks after. */
 export class Recovery {
   readonly #deps: RecoveryDeps;
   readonly #asking = new Set<ReservationId>();

@@ -31,7 +31,7 @@ export interface ReleaseRequest {
   readonly by: Actor;
 }
 
-/** A release by someone who may lose the answer: printed as the job stands, once under its id. */
+/** A release whose caller may lose the answer: printed with the job's own ticket, once under its id. */
 export type OnceRequest = Omit<ReleaseRequest, "ticket"> & { readonly id: CommandId };
 
 export interface RunningRelease {
@@ -41,7 +41,7 @@ export interface RunningRelease {
   readonly done: Promise<SettlementAnswer>;
   /** Tells the progress so far, then every further one. The answer ends it. */
   follow(tell: (progress: Progress) => void): () => void;
-  /** The person went away from the terminal: a printer that stands still is not waited for as long. */
+  /** Notes that the user left the terminal: a stopped printer is not waited for as long. */
   leave(): void;
   /** Asks the printer to stop; what came out is settled. `by`: the releaser, if absent. */
   stop(by?: Actor): void;
@@ -75,7 +75,7 @@ export interface ReleaseDeps {
   readonly box: BoxId;
 }
 
-/** Refusals that a new look answers, or that ask for something to be typed: nobody was kept from printing. */
+/** Refusals that a new look answers, or that ask for something to be typed: no user was kept from printing. */
 const passing: ReadonlySet<RefusalCode> = new Set([
   "job-not-found",
   "job-not-possible",
@@ -90,6 +90,7 @@ const recordPatienceMs = 1_000;
 /** A store that cannot commit is asked again this often; the evidence waits in memory and, by its delivery record, on disk. */
 const settleAgainMs = 1_000;
 
+/** Starts the releases of this box, at most one for each job, and follows them to their settlement. */
 export class Releases {
   readonly #deps: ReleaseDeps;
   readonly #running = new Map<JobId, RunningRelease>();

@@ -71,12 +71,13 @@ const pauseMs = 500;
 /** Others print, too. */
 const mostAtOnce = 8;
 
+/** Serves this box's documents to other boxes, and fetches theirs. */
 export class Documents {
   readonly #deps: DocumentsDeps;
   #serving = 0;
   /** Boxes that were asked to keep a copy, by job. */
   readonly offered = new Map<JobId, BoxId>();
-  /** On their way here. */
+  /** Documents on their way here. */
   readonly #coming = new Map<JobId, Promise<void>>();
 
   constructor(deps: DocumentsDeps) {
@@ -91,7 +92,7 @@ export class Documents {
     });
   }
 
-  /** Told to boxes whose books do not say: what became of a job of theirs. */
+  /** Answers boxes whose ledger does not say what became of a job of theirs. */
   serveFates(fate: (id: JobId) => LeftoverState): void {
     this.#deps.peers.serve(fatePath, async ({ query }) => ({ body: { fate: fate(query.get("job") as JobId) } }));
   }
@@ -152,7 +153,7 @@ export class Documents {
     for await (const _ of this.#resumed(job, job.spoolBox, purpose, signal, job.document?.bytes));
   }
 
-  /** From that box; durable, whole and the right one when it resolves. Throws Fault document-elsewhere. */
+  /** Fetches a document from that box; it is durable, whole and the right one when this resolves. Throws Fault document-elsewhere. */
   async take(job: Job, from: BoxId, purpose: Purpose, signal: AbortSignal): Promise<void> {
     const coming = this.#take(job, from, purpose, signal);
     this.#coming.set(job.id, coming);
@@ -266,6 +267,7 @@ export class Documents {
   }
 }
 
+/** Reads a whole body as UTF-8, without a limit on its size. */
 export async function textOf(body: AsyncIterable<Uint8Array>): Promise<string> {
   const parts: Uint8Array[] = [];
   for await (const part of body) parts.push(part);

@@ -73,6 +73,7 @@ export interface Retention {
   stop(): Promise<void>;
 }
 
+/** Creates the regular sweep that warns owners, cancels overdue jobs and destroys documents. */
 export function createRetention(parts: RetentionParts): Retention {
   const { spool, holds, clock, log } = parts;
   let watched: ReadonlySet<JobId> = new Set();

@@ -16,7 +16,7 @@ export class SlotLimiter {
     return this.#count >= this.#all ? "all" : undefined;
   }
 
-  /** Also over the limit: what stands there at a start is counted, whatever it is. */
+  /** Takes a place, also over the limit: all that a start finds is counted. */
   take(filler: string): void {
     this.#count += 1;
     this.#taken.set(filler, (this.#taken.get(filler) ?? 0) + 1);

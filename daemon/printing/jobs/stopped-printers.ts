@@ -9,9 +9,10 @@ export interface Standstills {
   wait(printer: PrinterName, tell: (progress: Progress) => void): { readonly waiting: (ahead: number) => void; readonly begun: () => void };
 }
 
-/** RFC 8011 §5.4.12: a printer that stands still and does not say why. */
+/** Reasons of a stopped printer that does not say why (RFC 8011 §5.4.12). */
 const unsaid: readonly string[] = ["none"];
 
+/** Creates the record of stopped printers, and of the jobs that wait behind each. */
 export function createStandstills(): Standstills {
   const stopped = new Map<PrinterName, readonly string[]>();
   const waiters = new Map<PrinterName, Set<() => void>>();

@@ -44,6 +44,7 @@ const path = "stop";
 export const stopPatienceMs = 4_000;
 const peerPatienceMs = stopPatienceMs + 2_000;
 
+/** Stops a job here, or asks the box that prints it. */
 export class Stops {
   readonly #parts: StopsParts;
 

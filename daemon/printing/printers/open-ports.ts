@@ -1,4 +1,4 @@
-// Finds other ports at which a printer takes documents: whoever reaches them prints past the box. A firewall's rules for others cannot be
+// Finds other ports at which a printer takes documents: any client that reaches them prints past the box. A firewall's rules for others cannot be
 // seen from here, so an open port is reported, and the operator closes it or admits this box alone.
 import { connect } from "node:net";
 import { deviceOf, type Printer } from "../../domain/printing.ts";

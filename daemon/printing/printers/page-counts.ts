@@ -35,6 +35,7 @@ export interface PageCountsDeps {
   readonly log: Log;
 }
 
+/** The hourly readings of each printer's counter, and the pages that the box printed there without a job. */
 export class PageCounts {
   readonly #file: BackgroundFile;
   readonly #deps: PageCountsDeps;

@@ -33,7 +33,7 @@ export interface PrinterMonitorParts extends DeviceDeps {
   readonly random: Random;
   readonly log: Log;
   readonly box: BoxId;
-  /** Told what a printer's own counter shows between jobs. */
+  /** Records what a printer's own counter shows between jobs. */
   readonly pages?: Pick<PageCounts, "note">;
   /** Opens what a printer's record keeps of its SNMP user. */
   readonly unseal?: Secrets["unseal"];
@@ -45,9 +45,10 @@ const probeMs = 5_000;
 const calibrateMs = 3 * 60_000;
 /** Interval for asking capabilities again: they change with a module or the firmware, and jobs are priced by them. */
 const probeAgainMs = 60 * 60_000;
-/** Asked at once: a school's printers answer in a second, a dead one holds a place for {@link probeMs}. */
+/** Printers asked at once: a school's printers answer in a second, a dead one holds a place for {@link probeMs}. */
 const askedAtOnce = 4;
 
+/** Opens the driver of each printer, polls it, and tells followers when its condition changes. */
 export class PrinterMonitor {
   readonly #parts: PrinterMonitorParts;
   readonly #devices = new Map<
@@ -239,7 +240,7 @@ export class PrinterMonitor {
   }
 }
 
-/** With what it did instead of answering, where that is known. */
+/** The condition of a printer that did not answer, with what it did instead, where that is known. */
 const unreachable = (name: PrinterName, error: unknown): PrinterCondition => ({
   name,
   state: "unreachable",

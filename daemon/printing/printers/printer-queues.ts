@@ -15,7 +15,7 @@ export interface PrinterQueues<Name> {
 
 /** Limit of waiting jobs: at 20 s a job the 50th would wait for a quarter of an hour, and is refused instead. */
 export const mostWaiting = 50;
-/** Longest wait: no user stands at a terminal for longer, and a reservation must not bind money for nothing. */
+/** Longest wait: no user stays at a terminal for longer, and a reservation must not bind money for nothing. */
 export const longestWaitMs = 30 * 60_000;
 
 const givenUp = (): Fault => new Fault("printer-failed", "given up while waiting for the printer", { retry: "later" });
@@ -27,6 +27,7 @@ interface QueueEntry {
   readonly begin: () => void;
 }
 
+/** Creates the queues; a printer has one only while a job runs or waits there. */
 export function createPrinterQueues<Name>(clock: Clock): PrinterQueues<Name> {
   /** The first of each queue is running. */
   const queues = new Map<Name, QueueEntry[]>();

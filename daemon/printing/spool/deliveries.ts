@@ -22,7 +22,10 @@ export interface Delivery extends SendingRecord {
   readonly handle?: string;
 }
 
-/** Replaces the record of an earlier attempt, which is resolved or this one could not have been reserved. Throws Fault: then nothing may be sent. */
+/**
+ * Records that sending begins, in place of the record of an earlier attempt, which is resolved or this one could not have been reserved.
+ * Throws Fault: then nothing may be sent.
+ */
 export function writeSending(path: string, sending: SendingRecord, directory: DirectorySync): Promise<void> {
   return replace(path, sending, directory, "recording a delivery");
 }
@@ -44,17 +47,20 @@ export interface HandOver {
   readonly reservation: ReservationId;
 }
 
-/** Replaces that of an earlier release. Throws Fault: then not a byte may be given. */
+/** Records a hand-over, in place of that of an earlier release. Throws Fault: then not a byte may be given. */
 export function writeHandOver(path: string, handOver: HandOver, directory: DirectorySync): Promise<void> {
   return replace(path, handOver, directory, "recording a hand-over");
 }
 
-/** undefined: it was given to no box, or a crash cut the record short before a byte left. Throws Fault data-damaged. */
+/**
+ * Reads to which box a document was given; undefined: to none, or a crash cut the record short before a byte left.
+ * Throws Fault data-damaged.
+ */
 export async function readHandOver(path: string, id: JobId): Promise<HandOver | undefined> {
   return (await firstOf(path, id)).first as HandOver | undefined;
 }
 
-/** Over whatever follows the first line: the tail of a write that a crash cut short is never built upon. */
+/** Writes the printer's handle over whatever follows the first line: the tail of a write that a crash cut short is never built upon. */
 export async function writeHandle(path: string, handle: string): Promise<void> {
   try {
     const first = (await readFile(path)).indexOf("\n") + 1;
@@ -69,7 +75,10 @@ export async function writeHandle(path: string, handle: string): Promise<void> {
   }
 }
 
-/** Undefined when no sending was acknowledged: no file, or a first line the crash cut short. Any other damage to it is a fault. */
+/**
+ * Reads a job's delivery record; undefined when no sending was acknowledged: no file, or a first line that a crash cut short.
+ * Any other damage to it is a fault.
+ */
 export async function readDelivery(path: string, id: JobId): Promise<Delivery | undefined> {
   const { first, second } = await firstOf(path, id);
   return first === undefined ? undefined : { ...(first as SendingRecord), ...(second as { handle: string } | undefined) };
@@ -88,6 +97,7 @@ async function firstOf(path: string, id: JobId): Promise<{ readonly first?: unkn
   throw new Fault("data-damaged", `delivery record of ${id}`, { retry: "never" });
 }
 
+/** Deletes a delivery record; a missing one is no fault. */
 export async function removeDelivery(path: string): Promise<void> {
   await unlink(path).catch(ignoreMissing);
 }

@@ -12,6 +12,7 @@ import { keyPlace } from "./format.ts";
 export type Descriptor = number;
 
 export const jobSuffix = ".job";
+/** Path of a job's spool file. */
 export const jobFile = (directory: string, id: JobId): string => join(directory, id + jobSuffix);
 
 export const open: (path: string, flags: number | string) => Promise<Descriptor> = (path, flags) => openWithMode(path, flags, 0o600);
@@ -24,12 +25,14 @@ const writeOnce = promisify(writev);
 
 /** Closes a synced file at once: that only gives back a number, which is quicker than a thread. */
 export const closeSynced = (file: Descriptor): void => closeSync(file);
+/** Closes a descriptor, and ignores a failure. */
 export const close = (file: Descriptor): Promise<void> => new Promise((resolve) => closeFile(file, () => resolve()));
 
 const errorCode = (error: unknown): string | undefined => (error instanceof Error && "code" in error ? String(error.code) : undefined);
 
+/** Says whether an error means that there is no such file. */
 export const isMissing = (error: unknown): boolean => errorCode(error) === "ENOENT";
-/** EDQUOT: the file system's own quota; EFBIG: its largest file. */
+/** Says whether an error means no room. EDQUOT: the file system's own quota; EFBIG: its largest file. */
 export const isFull = (error: unknown): boolean => ["ENOSPC", "EDQUOT", "EFBIG"].includes(errorCode(error) ?? "");
 
 /** A failed write or sync as a fault. A sync that failed is never tried again: the kernel may have dropped what it could not write. */
@@ -48,7 +51,7 @@ export async function writeAll(file: Descriptor, pieces: readonly Buffer[], offs
   return length;
 }
 
-/** The same, for a thread that may wait. */
+/** Writes all pieces at an offset synchronously, for a thread that may wait. */
 export function writeAllSync(file: Descriptor, pieces: readonly Buffer[], offset: number): number {
   const length = pieces.reduce((sum, piece) => sum + piece.length, 0);
   let done = writevSync(file, pieces, offset);
@@ -98,7 +101,10 @@ export async function destroyFile(path: string, between?: () => Promise<void>): 
   return stood;
 }
 
-/** ext4 commits a new file's entry with the file's own first sync; tested by power cuts. Elsewhere the directory is asked, too. */
+/**
+ * Says whether a file system commits a new file's entry with the file's own first sync: ext4 does, tested by power cuts.
+ * Elsewhere the directory is synced, too.
+ */
 export const entersWithFile = (fileSystem: number): boolean => fileSystem === 0xef53;
 
 /** Makes a directory's entries durable. Requests during a sync share the next one: the group commit. */

@@ -41,6 +41,7 @@ export interface EndRecord {
   readonly hash: string;
 }
 
+/** Derives the spool's keys from the box key: one wraps the keys of files, one makes the tags of their senders. */
 export function spoolKeys(boxKey: Uint8Array): SpoolKeys {
   assert(boxKey.length === 32, "the box key has 32 bytes");
   const derive = (use: string): KeyObject => createSecretKey(Buffer.from(hkdfSync("sha256", boxKey, "", `quoin spool ${use}`, 32)));
@@ -51,6 +52,7 @@ export function spoolKeys(boxKey: Uint8Array): SpoolKeys {
 export const personTag = (keys: SpoolKeys, person: string): string =>
   createHmac("sha256", keys.person).update(person).digest().subarray(0, personPlace.length).toString("hex");
 
+/** Builds a file's slot: the sender's tag in the clear, and the file's key wrapped and bound to the job's id. */
 export function writeSlot(keys: Pick<SpoolKeys, "wrap">, id: JobId, person: string, key: Uint8Array, nonce: Uint8Array): Buffer {
   const slot = Buffer.alloc(slotBytes);
   magic.copy(slot);
@@ -79,7 +81,7 @@ export function slotKey(keys: SpoolKeys, id: JobId, slot: Buffer): KeyObject | u
   return key && createSecretKey(key);
 }
 
-/** `job` as JSON. */
+/** Seals the header of a file, behind its length; `job` is JSON. */
 export function sealHeader(key: KeyObject, job: string): Buffer {
   const text = Buffer.from(job);
   assert(text.length <= mostHeaderBytes, `a job's header of ${text.length} bytes`);
@@ -95,7 +97,7 @@ export function headerBytes(start: Buffer): number | undefined {
   return length <= mostHeaderBytes + tagBytes ? 4 + length : undefined;
 }
 
-/** `record` begins with its length. */
+/** Opens the header of a file; `record` begins with its length. Undefined: it is damaged, or not sealed with this key. */
 export function openHeader(key: KeyObject, record: Buffer): Job | undefined {
   const text = unseal(key, nonceOf("header", 0), record.subarray(4));
   return text && (JSON.parse(text.toString()) as Job);
@@ -147,7 +149,7 @@ export class SealedBytes {
     this.waiting += piece.length;
   }
 
-  /** In order, once. */
+  /** Hands out the sealed bytes, in order and once. */
   take(): Buffer[] {
     const sealed = this.#sealed;
     [this.#sealed, this.waiting] = [[], 0];
@@ -155,12 +157,15 @@ export class SealedBytes {
   }
 }
 
+/** Opens the chunk with this index; undefined: it is damaged, moved, or not sealed with this key. */
 export const openChunk = (key: KeyObject, index: number, record: Buffer): Buffer | undefined =>
   unseal(key, nonceOf("chunk", index), record);
 
+/** Seals the end record of a file, padded to a fixed length. */
 export const sealEnd = (key: KeyObject, end: EndRecord): Buffer =>
   sealed(key, nonceOf("end", 0), Buffer.from(JSON.stringify(end).padEnd(endText)));
 
+/** Opens the end record of a file; undefined: it is damaged, or not sealed with this key. */
 export function openEnd(key: KeyObject, record: Buffer): EndRecord | undefined {
   const text = unseal(key, nonceOf("end", 0), record);
   return text && (JSON.parse(text.toString()) as EndRecord);
@@ -171,7 +176,7 @@ export const sealedBytes = (bytes: number): number => bytes + Math.ceil(bytes / 
 
 const kinds = { header: 1, chunk: 2, end: 3, batch: 4, picture: 5 } as const;
 
-/** One for each place: a key seals each once. */
+/** The nonce for one place in a file: a key seals each place once. */
 export function nonceOf(kind: keyof typeof kinds, index: number): Buffer {
   const nonce = Buffer.alloc(12);
   nonce.writeUInt8(kinds[kind], 0);
@@ -179,10 +184,10 @@ export function nonceOf(kind: keyof typeof kinds, index: number): Buffer {
   return nonce;
 }
 
-/** `chance`: 11 random bytes, for a document may be drawn again. */
+/** The nonce for a page's picture. `chance`: 11 random bytes, for a document may be drawn again. */
 export const nonceOfPicture = (chance: Uint8Array): Buffer => Buffer.concat([Buffer.of(kinds.picture), chance]);
 
-/** Magic, version and the filling person stand in the clear: they are authenticated with the key. */
+/** The data that is authenticated with a file's key: magic, version and sender, which are in the clear, and the job's id. */
 const bound = (slot: Buffer, id: JobId): Buffer =>
   Buffer.concat([
     slot.subarray(0, keyPlace.offset),
@@ -190,12 +195,13 @@ const bound = (slot: Buffer, id: JobId): Buffer =>
     Buffer.from(id),
   ]);
 
+/** Encrypts with AES-256-GCM; the tag follows the cipher text. */
 export function sealed(key: KeyObject, nonce: Uint8Array, plain: Uint8Array): Buffer {
   const cipher = createCipheriv("aes-256-gcm", key, nonce);
   return Buffer.concat([cipher.update(plain), cipher.final(), cipher.getAuthTag()]);
 }
 
-/** undefined: not sealed with this key. */
+/** Decrypts what {@link sealed} made; undefined: not sealed with this key. */
 export function unseal(key: KeyObject, nonce: Uint8Array, record: Buffer, aad?: Buffer): Buffer | undefined {
   if (record.length < tagBytes) return undefined;
   const decipher = createDecipheriv("aes-256-gcm", key, nonce, { authTagLength: tagBytes });

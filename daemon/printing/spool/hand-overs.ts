@@ -5,6 +5,7 @@ import type { DirectorySync } from "./disk.ts";
 
 export const handedSuffix = ".handed";
 
+/** The hand-over records of the spool, by job. */
 export class HandOvers {
   readonly #directory: DirectorySync;
   readonly #path: (id: JobId) => string;
@@ -15,7 +16,7 @@ export class HandOvers {
     this.#path = path;
   }
 
-  /** At a start: of the files that stand in the spool. */
+  /** Reads the records among the files that a start finds in the spool. */
   async read(names: readonly string[]): Promise<void> {
     for (const name of names.filter((one) => one.endsWith(handedSuffix))) {
       const id = name.slice(0, -handedSuffix.length) as JobId;

@@ -20,6 +20,7 @@ export interface PicturesParts {
 const chanceBytes = 11;
 const nonceBytes = 1 + chanceBytes;
 
+/** Keeps, opens and removes the pictures of the spool's jobs. */
 export class Pictures {
   readonly #parts: PicturesParts;
   readonly #kept: Set<JobId>;
@@ -41,7 +42,7 @@ export class Pictures {
     const nonce = nonceOfPicture(random.bytes(chanceBytes));
     await writeFile(pathOf(id, "picture"), Buffer.concat([nonce, sealed(key, nonce, png)]), { mode: 0o600 });
     this.#kept.add(id);
-    // Its document was destroyed meanwhile.
+    // The document was destroyed while its picture was written.
     if (!(await isThere(pathOf(id, "job")))) await this.remove(id);
   }
 

@@ -14,6 +14,7 @@ export interface SpoolFileHeader {
   readonly job: string;
 }
 
+/** The state of one file while it is sealed: its key, its hash so far, and the bytes that wait for the writer. */
 export class Sealing {
   readonly #key: KeyObject;
   readonly #hash = createHash("sha256");

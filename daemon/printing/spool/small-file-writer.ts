@@ -1,4 +1,4 @@
-// Seals and writes small documents, durably, in a worker thread: one hand-over and one sync for all that came meanwhile. Node's own pool
+// Seals and writes small documents, durably, in a worker thread: one hand-over and one sync for all that came since the last. Node's own pool
 // wakes a thread for each call (open, write, sync, close); that and the sealing took half of the time in which the box's thread takes a
 // one-page job. The thread ends after some minutes without a document.
 import { once } from "node:events";
@@ -22,13 +22,14 @@ export const bufferBytes = 512 * 1024;
 /** A box at rest does without the thread's memory. It ends after once or twice this time without a document. */
 export const restMs = 120_000;
 
+/** Queues small documents, and hands them to the worker thread in batches. */
 export class SmallFileWriter {
   readonly #directory: string;
   readonly #keys: SpoolKeys;
   readonly #clock: Clock;
   #thread: Thread | undefined;
   #waiting: Page[] = [];
-  /** With the thread now. */
+  /** Documents that the thread has now. */
   #handed: readonly Page[] = [];
   /** Number of documents in the last hand-over: their clients send the next ones. */
   #latest = 0;
@@ -81,7 +82,7 @@ export class SmallFileWriter {
 
   /**
    * Hands over as many documents as fit, once the thread is done with those before; but only half of the senders' at a time, so that the
-   * others are read and answered meanwhile. All at once, the two threads would wait for each other in turn.
+   * others are read and answered while it writes. All at once, the two threads would wait for each other in turn.
    */
   #handOver(): void {
     if (this.#ending || this.#handed.length > 0 || this.#waiting.length === 0) return;

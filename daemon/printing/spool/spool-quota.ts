@@ -19,12 +19,14 @@ export interface SpoolLimits {
 
 /** Each file costs whole blocks, and at least one: a hundred thousand empty jobs are not free. */
 export const blockBytes = 4096;
+/** Rounds a size up to whole blocks, at least one; the answer is in bytes. */
 export const blocks = (bytes: number): number => Math.max(1, Math.ceil(bytes / blockBytes)) * blockBytes;
 
 const askAgainMs = 1000;
 /** A fast network fills this in well under a second: ask the disk again before. */
 const askAgainBytes = 64 * 1024 * 1024;
 
+/** Counts the bytes and jobs in the spool, and refuses those beyond a limit. */
 export class SpoolQuota {
   private readonly limits: SpoolLimits;
   private readonly clock: Clock;
@@ -48,7 +50,7 @@ export class SpoolQuota {
     return this.total;
   }
 
-  /** On the disk, less what was admitted since it was asked. */
+  /** Free bytes on the disk, less what was admitted since it was asked. */
   get freeBytes(): number {
     return this.free - this.takenSince;
   }

@@ -56,6 +56,7 @@ const leastFreeForPictures = 64 * 1024 * 1024;
 /** Tags of people kept at hand; making one costs 20 µs. */
 const mostTags = 1_000;
 
+/** Writes, reads and destroys the files of jobs, with their numbers, pictures and delivery records. */
 export class Spool {
   private readonly directory: string;
   private readonly keys: SpoolKeys;
@@ -95,7 +96,9 @@ export class Spool {
     this.counted = this.count(ids);
   }
 
-  /** Throws Fault data-damaged or disk-full. Answers before the files that stand here are counted: 20 000 of them take a while on a card. */
+  /**
+   * Opens the spool. Throws Fault data-damaged or disk-full. Answers before its files are counted: 20 000 of them take a while on a card.
+   */
   static async open(parts: SpoolParts): Promise<Spool> {
     try {
       if ((await mkdir(parts.directory, { recursive: true, mode: 0o700 })) !== undefined)

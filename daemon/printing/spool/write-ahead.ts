@@ -3,7 +3,7 @@
 // cut they are made again from here.
 //
 // half    one of two: while the files of one are brought to the disk, the other takes documents
-// key     a half's first page; a new one empties it, for nothing that stands there can be read any more
+// key     a half's first page; a new one empties it, for nothing in it can be read any more
 // batch   from a page's start: u32 length, then the sealed list of its files and their slots (`daemon/printing/spool/format.ts`), then what
 // follows the slots
 //
@@ -36,7 +36,7 @@ interface LoggedDocument {
 }
 
 interface LogHalf {
-  /** In the log's file. */
+  /** Offset in the log's file. */
   readonly start: number;
   key: KeyObject;
   /** Offset of the next batch. */
@@ -60,6 +60,7 @@ const [calmMs, emptyAfterMs] = [500, 20_000];
 /** More than these reach the disk by one sync of the whole file system. */
 const fewFiles = 32;
 
+/** The open log, which writes to its two halves in turn. */
 export class WriteAheadLog {
   readonly #directory: string;
   readonly #clock: Clock;
@@ -108,8 +109,10 @@ export class WriteAheadLog {
     if (existsSync(join(directory, fileName))) await (await WriteAheadLog.open(directory, clock, random, "cut")).close();
   }
 
-  /** Durable when it resolves. Their own files stand already, and need no sync. Throws what the disk says, also of earlier ones: then this log
-   * is closed, and another one opened. */
+  /**
+   * Appends files to the log, durably. Their own files are written already, and need no sync.
+   * Throws what the disk says, also of earlier ones: then this log is closed, and another one opened.
+   */
   async add(files: readonly JobFile[]): Promise<void> {
     if (this.#failure) throw this.#failure.error;
     const list = files.map(listed);
@@ -215,7 +218,10 @@ function* filesIn(log: Descriptor, start: number): Generator<{ id: JobId; bytes:
   }
 }
 
-/** Also what stands there: after a sync that failed, the disk may not have it. A file with another key, or none any more, is left alone. */
+/**
+ * Writes a file again from the log, also one that is there: after a sync that failed, the disk may not have it.
+ * A file with another key, or none any more, is left alone.
+ */
 function writeAgain(path: string, bytes: Buffer, how: number): void {
   let file: Descriptor;
   try {

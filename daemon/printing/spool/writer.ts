@@ -33,7 +33,7 @@ export interface SpoolWriterParts {
   readonly room: SpoolQuota;
   readonly directory: DirectorySync;
   readonly smallFiles: Pick<SmallFileWriter, "write">;
-  /** Told once, when the file is whole or gone (`bytes` undefined). */
+  /** Called once, when the file is whole or gone (`bytes` undefined). */
   readonly ended: (id: JobId, bytes: number | undefined) => void;
 }
 
@@ -42,6 +42,7 @@ const bufferBytes = 256 * 1024;
 /** A slow card (10 MB/s) needs 1.6 s for this: the longest time for which a sync waits for a large document. */
 const syncEveryBytes = 16 * 1024 * 1024;
 
+/** The spool file of a document that is still arriving. */
 export class SpoolWriter implements SpoolFile {
   private readonly parts: SpoolWriterParts;
   /** A document that may turn out to be a small one, as it came. */
@@ -137,7 +138,7 @@ export class SpoolWriter implements SpoolFile {
     this.sealing = undefined;
     this.close();
     this.settleTaken(0);
-    // On a disk that just failed this may fail too: what is left has no end, was never acknowledged, and goes at the next start.
+    // Destroying may fail too on a disk that just failed: what is left has no end, was never acknowledged, and goes at the next start.
     if (this.begun) await destroyFile(this.parts.path).catch(() => false);
     this.parts.ended(this.parts.job.id, undefined);
   }
@@ -147,7 +148,7 @@ export class SpoolWriter implements SpoolFile {
     return { id: job.id, person, job: JSON.stringify(job) };
   }
 
-  /** From now on the document is written as it comes. */
+  /** Starts sealing: from now on the document is written as it comes. */
   private seal(): Sealing {
     if (this.sealing) return this.sealing;
     this.sealing = new Sealing(this.parts.keys, this.parts.random, this.cover);

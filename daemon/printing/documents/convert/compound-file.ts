@@ -2,7 +2,7 @@
 import type { ByteSource } from "../inspect/pdf-syntax.ts";
 
 export interface CompoundFile {
-  /** Names of its streams and folders, as they stand in the directory. */
+  /** Names of its streams and folders, as they are written in the directory. */
   readonly names: readonly string[];
   /** The beginning of a stream; empty where there is none of that name. */
   read(name: string, bytes: number): Buffer;
@@ -16,7 +16,7 @@ const endOfChain = 0xfffffffe;
 /** Sectors of the table that the header itself lists ([MS-CFB] §2.2). */
 const listedInHeader = 109;
 
-/** Undefined: it is none, or a damaged one. */
+/** Opens a compound file; undefined: it is none, or a damaged one. */
 export function openCompoundFile(source: ByteSource): CompoundFile | undefined {
   const bytes = (at: number, length: number): Buffer => Buffer.from(source.slice(at, at + length));
   const header = bytes(0, 512);

@@ -23,6 +23,7 @@ export interface MakingFirst {
 
 type Rest = [Parameters<Deliver>[1], Parameters<Deliver>[2], Parameters<Deliver>[3]];
 
+/** Wraps `deliver`, so that a document is converted first where its printer needs that. */
 export function makeFirst({ accounting, conversion, toPdf, log }: MakingFirst, deliver: Delivery["deliver"]): Deliver {
   /** `order` has a PDF. */
   const deliverMade = async (making: ConversionOrder, order: PrintOrder, ...rest: Rest): Promise<Evidence> => {

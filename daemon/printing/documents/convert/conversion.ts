@@ -62,6 +62,7 @@ const asOrdered = (making: ConversionOrder, made: AsyncIterable<Uint8Array>): As
   return orderPcl5(made, { sides, ...(isJoined ? { isJoined } : {}), ...(liesAcross(making) ? { liesAcross: true } : {}) });
 };
 
+/** Creates the converter: a bounded queue of conversions, each into a sealed scratch file. */
 export function createConversion(parts: ConversionParts): Conversion {
   const { clock, random, directory, keepFreeBytes } = parts;
   const queue = createBoundedQueue({ name: "conversion", clock, mostRunning: mostAtOnce, mostWaiting, patienceMs: 0 });

@@ -70,6 +70,7 @@ export const listening = [
 /** Says it all on the error output. */
 export const telling = "OwnWishes { exch (own wish: ) print =only ( ) print == } forall flush";
 
+/** Reads the copies and sides that a document asked for from Ghostscript's error output, as {@link telling} prints them. */
 export function wishesInWords(words: string): DocumentCommands {
   const said = new Map([...words.matchAll(/^own wish: (\w+) (\w+)$/gm)].map(([, name = "", value = ""]) => [name, value]));
   const copies = possibleCopies(Number(said.get("NumCopies") ?? said.get("Copies")));

@@ -9,9 +9,11 @@ export interface ConversionTools {
   readonly gs: string | undefined;
 }
 
+/** Finds the sandbox and Ghostscript, which counts only where its files can stay in memory. */
 export async function findMachine(): Promise<ConversionTools> {
   const [sandbox, gs] = await Promise.all([findSandbox(), findProgram("gs")]);
   return { sandbox, gs: hasScratch(sandbox) && hasMemoryFiles(memoryFiles) ? gs : undefined };
 }
 
+/** Lists the engines that these tools give: rasters always, Ghostscript where it is usable. */
 export const enginesOf = ({ gs }: ConversionTools): readonly Engine[] => (gs === undefined ? ["rasters"] : ["rasters", "ghostscript"]);

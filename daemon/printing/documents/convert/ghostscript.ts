@@ -50,7 +50,10 @@ const common = [
   ...["-dUseCropBox", `-dMaxBitmap=${mostBitmapBytes}`],
 ];
 
-/** Each reads `document`, a path, where what the one before made is; the first the PDF that came. The result goes to the standard output. */
+/**
+ * Lists the runs of Ghostscript for a conversion. Each reads the path `document`, which holds the result of the one before; for the first,
+ * the PDF that came. The result goes to the standard output.
+ */
 export function runsFor(making: ConversionOrder, document: string): readonly GhostscriptRun[] {
   const { layout, pageRanges: _, ...rest } = making;
   if (!layout) return [{ args: finalArguments(making, document), sides: making.impressions }];
@@ -79,7 +82,10 @@ const inOrder = (order: readonly number[], document: string): string[] => [
 const sheetArguments = ({ sheet }: Pick<ConversionOrder, "sheet">): string[] =>
   sheet ? ["-dFIXEDMEDIA", `-dDEVICEWIDTHPOINTS=${sheet[0]}`, `-dDEVICEHEIGHTPOINTS=${sheet[1]}`] : [];
 
-/** The driver for colour in PCL 5 takes paper with its long edge first only: pages are turned to the left, and the document says so (conversion.ts). */
+/**
+ * Says whether pages lie across. The driver for colour in PCL 5 takes paper with its long edge first only: pages are turned to the left,
+ * and the document says so (conversion.ts).
+ */
 export const liesAcross = ({ target, gray }: ConversionOrder): boolean => target === "application/vnd.hp-PCL" && !gray;
 
 const lyingSheet = ({ sheet }: ConversionOrder): string[] => sheetArguments(sheet ? { sheet: [sheet[1], sheet[0]] } : {});
@@ -120,7 +126,7 @@ function backs(sides: Sides, back: SheetBack): string {
   if (sides === "one-sided") return "";
   const [across, down] = ways[back][sides];
   if (across === 1 && down === 1) return "";
-  // In the sheet's own dots, whichever way the page lies on it.
+  // The edges are in the sheet's own dots, whichever way the page lies on it.
   const [right, bottom] = [across, down].map((way, i) => (way === 1 ? "0" : `currentpagedevice /HWSize get ${i} get`));
   const turned = `matrix currentmatrix [ ${across} 0 0 ${down} ${right} ${bottom} ] matrix concatmatrix setmatrix`;
   return `/BeginPage { 2 mod 1 eq { ${turned} } if }`;

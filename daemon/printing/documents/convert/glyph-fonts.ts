@@ -11,6 +11,7 @@ interface Glyph {
 
 const inFont = 256;
 
+/** Collects the glyphs that a text uses, and writes them as Type 3 fonts. */
 export class GlyphFonts {
   readonly #glyphs: Glyph[] = [];
   readonly #codes = new Map<string, number>();

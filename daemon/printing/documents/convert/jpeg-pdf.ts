@@ -6,6 +6,7 @@ import { inspectDefaults } from "../inspect/settings.ts";
 import { type PlacedPicture, picturePdf } from "./picture-pdf.ts";
 import { tags, tiffPages } from "./tiff-pages.ts";
 
+/** Makes a PDF of one page from a JPEG, or refuses one that cannot be read. */
 export function jpegPdf(bytes: Uint8Array): Iterable<Uint8Array> | Refusal {
   const found = inspectJpeg(bytes, inspectDefaults);
   if (isRefusal(found)) return found;
@@ -22,7 +23,7 @@ const upsideDown = "/Decode[1 0 1 0 1 0 1 0]";
 const [exif, adobe, firstFrame, lastFrame] = [0xe1, 0xee, 0xc0, 0xc2] as const;
 const exifStart = "Exif\0\0";
 
-/** By the frame header (ITU T.81 §B.2.2), turned as its camera was held (Exif 2.32 §4.5.4). */
+/** Reads a JPEG as a picture for a PDF: by its frame header (ITU T.81 §B.2.2), turned as its camera was held (Exif 2.32 §4.5.4). */
 export function jpegPicture(jpeg: Uint8Array): PlacedPicture | undefined {
   const bytes = Buffer.from(jpeg.buffer, jpeg.byteOffset, jpeg.length);
   let orientation = 1;

@@ -4,7 +4,7 @@
 import type { ConversionOrder } from "../../../domain/conversion.ts";
 import { assert } from "../../../domain/bug.ts";
 
-/** Columns and rows of a side held so that its pages stand upright; of pages that lie across, the other way round. */
+/** Columns and rows of a side held so that its pages are upright; of pages that lie across, the other way round. */
 const grids: Readonly<Record<number, readonly [columns: number, rows: number]>> = {
   2: [2, 1],
   4: [2, 2],

@@ -34,6 +34,7 @@ function numberOfMedia(media = ""): number | undefined {
   return size && paperNumber(size);
 }
 
+/** Rewrites a PCL 5 document for an order while it streams. */
 export async function* orderPcl5(document: AsyncIterable<Uint8Array>, order: PclOrder): AsyncGenerator<Uint8Array> {
   const writer = new OrderedPcl5(order);
   for await (const chunk of document) yield writer.push(chunk);

@@ -1,6 +1,6 @@
 // Places a picture on a PDF page the way up that it was taken, by its orientation in TIFF 6.0 and Exif (tag 274).
 
-/** Columns of the stored picture run down or up the page. */
+/** Says whether the columns of the stored picture run down or up the page. */
 export const isOnItsSide = (orientation: number): boolean => orientation >= 5 && orientation <= 8;
 
 interface Box {

@@ -50,7 +50,7 @@ const needs: Readonly<Partial<Record<DocumentFormat, Needs>>> = {
   "text/plain": { file: textFont },
 };
 
-/** Looks for what is needed. No program is used where a document's own files would have no limit. */
+/** Finds the programs and files that convert each format to PDF. No program is used where a document's own files would have no limit. */
 export async function findPdfMakers(sandbox: Sandbox): Promise<PdfMakers> {
   const find = async ({ program, file, part, curious }: Needs): Promise<string | undefined> => {
     if (curious && sandbox.bubblewrap === undefined) return undefined;

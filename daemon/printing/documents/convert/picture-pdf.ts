@@ -28,6 +28,7 @@ export function pictureBox(width: number, height: number, sheet: readonly [numbe
   return { sheet: [across, up], box: { left: (across - wide) / 2, bottom: (up - high) / 2, width: wide, height: high } } as const;
 }
 
+/** Writes a PDF of one page with this picture, turned by its orientation. */
 export function picturePdf({ width, height, stream, sheet, orientation = 1 }: PlacedPicture): Generator<Uint8Array> {
   const turned = isOnItsSide(orientation) ? ([height, width] as const) : ([width, height] as const);
   const place = pictureBox(...turned, sheet);

@@ -10,6 +10,7 @@ export interface PicturePage {
   readonly matrix?: string;
 }
 
+/** Writes the PDF piece by piece, and takes each page only when it is written. */
 export const picturesPdf = (pages: Iterable<PicturePage>): Generator<Uint8Array> => writePdf(objectsOf(pages), "last");
 
 /** PDF objects: for each page its picture and place; then the pages and the catalog, when their number is known. */

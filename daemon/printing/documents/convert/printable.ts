@@ -42,6 +42,7 @@ export const deliverAsPdf =
 
 const pieceBytes = 256 * 1024;
 
+/** Streams a held document in pieces, each a copy. */
 export async function* piecesOf(pdf: HeldDocument): AsyncGenerator<Uint8Array> {
   for (let at = 0; at < pdf.length; at += pieceBytes) yield pdf.slice(at, at + pieceBytes).slice();
 }

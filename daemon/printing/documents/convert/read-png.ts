@@ -39,6 +39,7 @@ interface Header {
   readonly unseen: readonly number[];
 }
 
+/** Decodes a PNG to pixels, or refuses one that is damaged or too large. */
 export function readPng(bytes: Uint8Array): Pixels | Refusal {
   const {
     IHDR: head = Buffer.alloc(13),

@@ -25,6 +25,7 @@ export async function sweepScratch(directory: string): Promise<void> {
   await Promise.all(left.map((name) => unlink(join(directory, name))));
 }
 
+/** A sealed file without a name: written once, then read for the printer. */
 export class Scratch {
   readonly #file: Descriptor;
   readonly #directory: string;

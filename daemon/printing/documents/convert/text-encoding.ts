@@ -19,6 +19,7 @@ export function wideEncoding(bytes: Uint8Array): "utf-16le" | "utf-16be" | undef
 /** Least share of zeros in text whose letters have two bytes: one in so many. */
 const oneZeroIn = 12;
 
+/** Decodes a text file: as UTF-16, as UTF-8, also with stray bytes, or in the older encoding that fits best. */
 export async function decodeText(bytes: Uint8Array): Promise<string> {
   const wide = wideEncoding(bytes);
   if (wide) return new TextDecoder(wide).decode(bytes);
@@ -100,7 +101,7 @@ const asWell = 0.99;
 
 async function legacyEncoding(bytes: Uint8Array): Promise<string> {
   const evidence = linesWithLetters(bytes);
-  // Accented letters and signs stand alone between others; whole words of such bytes are another script.
+  // Accented letters and signs come singly between others; whole words of such bytes are another script.
   const together = evidence.filter((byte, at) => byte >= 0x80 && (evidence[at + 1] ?? 0) >= 0x80).length;
   const isLatin = evidence.filter(isLetter).length >= together;
   const isOld = signInWord.test(decodeAs(western, evidence));

@@ -1,4 +1,4 @@
-// Breaks plain text into lines and pages, as people expect it of a printer: long lines go on below, tabs stand at every eighth column, a
+// Breaks plain text into lines and pages, as people expect it of a printer: long lines go on below, tabs stop at every eighth column, a
 // form feed begins a page.
 
 export interface Sheet {
@@ -46,7 +46,7 @@ function plain(line: string): string {
   return out;
 }
 
-/** Letters that are as wide as one column each, and stand for themselves. */
+/** Letters that are as wide as one column each, and need no shaping. */
 const narrow = /^[ -\u02ff\u0370-\u0482\u048a-\u058f\u1e00-\u1fff\u2010-\u2027\u2030-\u205f\u2070-\u20cf\u2100-\u2bff]*$/;
 /** East Asian letters and emoji (Unicode's UAX #11). */
 const wide =

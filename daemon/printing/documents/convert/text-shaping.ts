@@ -10,7 +10,7 @@ export interface SetGlyph {
   /** Number of the font in the order in which they were opened; 0: the text's own. */
   readonly font: number;
   readonly glyph: number;
-  /** From the beginning of the line, in parts of the font's size. */
+  /** Distance from the beginning of the line, in parts of the font's size. */
   readonly x: number;
   readonly y: number;
   /** To the next one. */
@@ -45,6 +45,7 @@ const scriptOf = (text: string): string => scripts.find(([, test]) => test.test(
 /** Each costs a start of fontconfig's program. */
 const mostSearches = 40;
 
+/** Shapes the lines of one text, and loads further fonts for letters that its own lacks. */
 export class TextShaper {
   readonly fonts: Font[] = [];
   readonly #find: (codePoint: number, language: string) => Iterable<FontFile>;
@@ -110,7 +111,7 @@ export class TextShaper {
       const isFirst = cluster !== before;
       before = cluster;
       const size = 1 / own.face.upem;
-      // East Asian letters fill two columns, so that what stands behind them in a table is in its place.
+      // East Asian letters fill two columns, so that what follows them in a table is in its place.
       const advance = isFirst && cellsOf(letters) === 2 ? 2 * this.#cell : xAdvance * size;
       into.push({ font, glyph, x: pen + xOffset * size, y: yOffset * size, advance, text: itself ?? (isFirst ? letters : "") });
       pen += advance;

@@ -16,7 +16,7 @@ const mostAlike = 0.8;
 const mostLetters = 8 * 1024 * 1024;
 
 const gap = "  ";
-/** Columns are not made narrower to stand beside each other: the others follow on pages of their own, as spreadsheets print them. */
+/** Least width of a column: those that no longer fit side by side follow on pages of their own, as spreadsheets print them. */
 const narrowest = 12;
 
 /** The text with its columns below each other, for lines of so many signs; the same text where it is no list. */

@@ -25,7 +25,7 @@ interface Strip {
   readonly data: Buffer;
 }
 
-/** Undefined: the page has to be decoded. */
+/** Joins the strips of a page to one JPEG; undefined: the page has to be decoded. */
 export function joinedJpeg(page: TiffPage, document: ByteSource): Uint8Array | undefined {
   const [samples, transform] = kinds[first(page, tags.photometric, 0)] ?? [0, 0];
   if (first(page, tags.compression, 1) !== jpegCompression || first(page, tags.samples, 1) !== samples || first(page, tags.planes, 1) !== 1)

@@ -29,9 +29,10 @@ export const tags = {
   jpegTables: 347,
 } as const;
 
+/** The first number of a page's tag, or `otherwise` where the tag is absent. */
 export const first = (page: TiffPage, tag: number, otherwise: number): number => page.numbers(tag)[0] ?? otherwise;
 
-/** By the first number: where the first page stands, and the bytes of a count, an entry and an offset. */
+/** Layouts by the file's first number: where the offset of the first page is, and the bytes of a count, an entry and an offset. */
 const kinds: Readonly<Record<number, readonly [first: number, count: 2 | 8, entry: number, offset: 4 | 8]>> = {
   42: [4, 2, 12, 4],
   43: [8, 8, 20, 8],
@@ -46,7 +47,7 @@ const mostEntries = 1_000;
 /** A4 at 1200 dpi in strips of one row has 14 000 strips. */
 const mostValues = 1_000_000;
 
-/** Undefined: a page lies outside the document. */
+/** Lists the pages of a TIFF; undefined: a page lies outside the document. */
 export function tiffPages(document: ByteSource, mostPages: number): readonly TiffPage[] | undefined {
   const isLittle = document.slice(0, 1)[0] === 0x49;
   const numberIn = (bytes: Uint8Array): number => {

@@ -123,7 +123,7 @@ const pictureOf = (page: TiffPage, gray: boolean, { about, bytes }: PdfStream): 
   return { about: `/Type/XObject/Subtype/Image/Width ${width}/Height ${height}/ColorSpace/${space}/BitsPerComponent 8${about}`, bytes };
 };
 
-/** By a page's orientation, what is left to do: tiff2rgba mirrors what lies mirrored, and turns nothing. */
+/** The turn that is left to do, by a page's orientation: tiff2rgba mirrors what lies mirrored, and turns nothing. */
 const leftToTurn: Readonly<Record<number, number>> = { 5: 5, 6: 7, 7: 5, 8: 7 };
 
 function placed(page: TiffPage, picture: PdfStream, left?: Readonly<Record<number, number>>): PicturePage {

@@ -23,7 +23,7 @@ import { packed } from "./write-pdf.ts";
 
 export type PdfLimits = Omit<MakerLimits, "hear"> & {
   readonly mostPages: number;
-  /** Told what the document asks for itself, where that is not in the PDF. */
+  /** Called with what the document asks for itself, where that is not in the PDF. */
   readonly asks?: (wishes: DocumentCommands) => void;
   /** Width and height in points of pages that name no size themselves. Default: A4. */
   readonly paper?: PaperSize;
@@ -77,7 +77,7 @@ const makers: Readonly<Partial<Record<DocumentFormat, Maker>>> = {
   "text/plain": (document, font, sandbox, { mostPages }) => textPdf(wholeOf(document), font, sandbox, mostPages),
 };
 
-/** The PDF, to be closed. The document stays as it is. */
+/** Converts a document to a PDF, which the caller closes. The document stays as it is. */
 export async function toPdf(
   format: DocumentFormat,
   document: HeldDocument,

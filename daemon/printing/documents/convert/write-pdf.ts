@@ -7,7 +7,10 @@ export interface PdfStream {
   readonly bytes: Uint8Array;
 }
 
-/** Numbered from 1; the `catalog` comes first, or last. Taken one by one, so that a long document is never whole in memory twice. */
+/**
+ * Writes objects as a PDF, numbered from 1; the `catalog` comes first, or last.
+ * They are taken one by one, so that a long document is never whole in memory twice.
+ */
 export function* writePdf(objects: Iterable<string | PdfStream>, catalog: "first" | "last" = "first"): Generator<Uint8Array> {
   let at = 0;
   const offsets: number[] = [];
@@ -35,6 +38,7 @@ export function* writePdf(objects: Iterable<string | PdfStream>, catalog: "first
   );
 }
 
+/** Makes a stream of these bytes, compressed with Flate; `about`: further entries of its dictionary. */
 export const packed = (bytes: Uint8Array, about = ""): PdfStream => ({ about: `${about}/Filter/FlateDecode`, bytes: deflateSync(bytes) });
 
 /** A4 in points. */

@@ -28,7 +28,7 @@ const refusals: ReadonlySet<unknown> = new Set<RefusalCode>([
 
 const longestEngine = 32;
 
-/** Undefined: the inspector does not speak our language. */
+/** Parses an inspector's answer; undefined: it does not have the agreed form. */
 export function parseAnswer(payload: Uint8Array, mostPages: number): Answer | undefined {
   try {
     const value: unknown = JSON.parse(new TextDecoder().decode(payload));

@@ -12,7 +12,10 @@ const mostPages = 20;
 /** A4 at 1200 dpi in colour. */
 const mostPixelBytes = 420_000_000;
 
-/** `pages`: each from 1, in a PDF that was made here of pictures, whose pages stand in one list. */
+/**
+ * Says whether one of these white pages has a picture that is not white.
+ * `pages`: each from 1, in a PDF that was made here of pictures, whose pages are in one list.
+ */
 export function hidesPicture(pdf: ByteSource, pages: readonly number[], rule: ColorRule): boolean {
   if (pages.length === 0) return false;
   const file = new PdfFile(pdf);

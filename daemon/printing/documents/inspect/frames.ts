@@ -12,7 +12,7 @@ export const kinds = {
   end: 4,
   /** The document will never be complete: forget it. */
   abort: 5,
-  /** From the inspector: an engine is about to begin (its name). */
+  /** Sent by the inspector: the name of an engine that is about to begin. */
   trying: 6,
   /** Result as JSON. One for each `begin`, after all its bytes were taken. */
   answer: 7,
@@ -40,6 +40,7 @@ export function frameHeader(kind: FrameKind, length: number): Uint8Array {
   return header;
 }
 
+/** Builds a frame whose payload is a value as JSON. */
 export const jsonFrame = (kind: FrameKind, value: unknown): Uint8Array => {
   const payload = new TextEncoder().encode(JSON.stringify(value));
   const frame = new Uint8Array(headerBytes + payload.length);
@@ -48,6 +49,7 @@ export const jsonFrame = (kind: FrameKind, value: unknown): Uint8Array => {
   return frame;
 };
 
+/** A frame announces more bytes than its reader allows. */
 export class FrameTooLong extends Error {}
 
 /** Cuts a stream into frames; those of kind `bytes` come in as many pieces as they arrive. */

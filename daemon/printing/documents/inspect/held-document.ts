@@ -38,6 +38,7 @@ export function hasMemoryFiles(directory: string): boolean {
   }
 }
 
+/** Collects a document's bytes for inspection; refuses one beyond `mostBytes`. */
 export async function holdDocument(
   chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
   limits: HoldingLimits,
@@ -58,7 +59,7 @@ export async function holdDocument(
   }
 }
 
-/** To be filled piece by piece. */
+/** Creates an empty held document, to be filled piece by piece. */
 export const emptyDocument = (directory: string | undefined): HeldDocument => new BufferedHeldDocument(directory);
 
 const openUnnamed = (directory: string): number => openSync(directory, constants.O_RDWR | unnamedFile, 0o600);

@@ -32,7 +32,7 @@ export interface Inspection {
   ): Promise<DocumentFacts | Refusal>;
   /**
    * Converts a document for a printer that does not take its format, and inspects the result: a program (PostScript is one) may draw
-   * something else than when it was priced. To be closed. It does not wait behind inspections: a user stands at the printer.
+   * something else than when it was priced. To be closed. It does not wait behind inspections: a user waits at the printer.
    */
   toPdf(format: DocumentFormat, open: () => AsyncIterable<Uint8Array>, size: number, signal?: AbortSignal): Promise<MadePdf | Refusal>;
   /** A PDF that opens with this password, as one that needs none. To be closed. */
@@ -67,6 +67,7 @@ interface Machine {
   readonly makers: PdfMakers;
 }
 
+/** Creates the inspection service, with its queues and its pool of inspectors. */
 export function createInspection(parts: InspectionParts): Inspection {
   const { clock, log } = parts;
   const settings: InspectSettings = { ...inspectDefaults, ...parts.settings };
@@ -230,6 +231,7 @@ const isHeldWhole = (format: DocumentFormat): boolean => !streamed.includes(form
 /** A client that sends one document after the other leaves gaps; starting to look into one in each would slow them all. */
 const gapMs = 200;
 
+/** Pauses inspections while a document arrives. The answer ends the pause a moment later, in case another one follows. */
 export function giveWay(inspection: Pick<Inspection, "pause">, clock: Clock): () => void {
   const goOn = inspection.pause();
   return () => void clock.after(gapMs, goOn);

@@ -43,6 +43,7 @@ export interface Inspector {
   readonly gone: Promise<void>;
 }
 
+/** An inspector ended or was killed before it answered. */
 export class InspectorLost extends Error {
   /** The engine that was at work. */
   readonly trying: PdfEngineName | undefined;
@@ -87,6 +88,7 @@ const mostDocuments = 2_000;
 const program = fileURLToPath(new URL("./inspector-child.ts", import.meta.url));
 const packages = join(packagesFolder, "node_modules");
 
+/** Starts an inspector in the sandbox, with limits on memory, processor time and files. */
 export function startInspector(parts: InspectorParts): Inspector {
   const { settings, sandbox, pdftoppm, makers } = parts;
   const child = startConfined(sandbox, ownNode, [...nodeFlags, program], {

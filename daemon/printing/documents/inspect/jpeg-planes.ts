@@ -35,6 +35,7 @@ export interface JpegComponent extends DeclaredComponent {
 /** More than this many stored coefficients (150 MB) and a progressive image is looked at in 1/8, whatever its size. */
 const mostCoefficients = 75_000_000;
 
+/** Allocates the planes of a JPEG's components, each no finer than `grid` needs. */
 export function createJpegPlanes(
   width: number,
   height: number,
@@ -127,7 +128,7 @@ type Transform = (
   stride: number,
 ) => void;
 
-/** To a byte. */
+/** Limits a value to the range of a byte. */
 export const clamp = (value: number): number => Math.max(0, Math.min(255, value));
 
 /** An orthonormal inverse DCT of the lowest n × n frequencies, scaled by n/8 so that means stay means. */

@@ -13,6 +13,7 @@ export class JpegDamage extends Error {
 /** Entry for each possible 16 bits that come next: length << 8 | symbol; 0 where no code fits. */
 export type HuffmanTable = Uint16Array;
 
+/** Builds the table that finds length and symbol of a code by the next 16 bits. Throws JpegDamage where the codes overflow. */
 export function huffmanTable(counts: Uint8Array, symbols: Uint8Array): HuffmanTable {
   const table = new Uint16Array(65_536);
   let code = 0;
@@ -44,6 +45,7 @@ export interface Scan {
 /** Bits asked for past the end of the data are damage, with this much grace: the last code may be looked up in more bits than it has. */
 const graceBytes = 4;
 
+/** Creates the decoder of one scan, whose data begins at `start`. */
 export function createScanDecoder(bytes: Uint8Array, start: number, scan: Scan): { decode(): number } {
   let at = start;
   let bits = 0;

@@ -14,6 +14,7 @@ export const mostJpegPixels = 300_000_000;
 /** A4 in inches: an image without its own size is printed as large as this paper lets it. */
 const paperInches = { short: 8.27, long: 11.69 };
 
+/** Finds the colour and size of a JPEG's page, or refuses it as damaged or unreadable. */
 export function inspectJpeg(bytes: Uint8Array, rule: JpegRule): DocumentFacts | Refusal {
   try {
     return new JpegReader(bytes, rule).read();

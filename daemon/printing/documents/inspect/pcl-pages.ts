@@ -16,7 +16,7 @@ export interface PclPages {
 /** Takes one thing off the front. 0: it is not whole yet, or another reader's. Data after it may be more than is there. */
 export interface PclReader {
   take(bytes: Buffer, at: number): number;
-  /** The language ends: so does a page that something stands on. */
+  /** Ends the language, and with it a page that has marks. */
   end(): void;
 }
 

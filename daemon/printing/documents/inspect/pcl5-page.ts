@@ -33,6 +33,7 @@ export function paperNumber(size: Size): number | undefined {
   return number === undefined ? undefined : Number(number);
 }
 
+/** Size of the paper with this number in PCL 5; undefined: unknown. */
 export const paperOfNumber = (number: number): Size | undefined => papers[number];
 
 /** Margins on which no printer draws text, at the left and at the right of an upright page, and of one that lies across. */
@@ -40,6 +41,7 @@ const [besideUpright, besideAcross] = [inch / 4, inch / 5];
 
 const usualRow = inch / 75;
 
+/** The current page of a PCL 5 document: its paper, its orientation, and whether it has marks or colour. */
 export class Pcl5Page {
   readonly #pages: PclPages;
   readonly text: Pcl5Text;

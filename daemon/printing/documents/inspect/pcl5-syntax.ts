@@ -24,6 +24,7 @@ const carries = (command: string): boolean => command.endsWith("W") || command =
 
 const token = (what: string, length: number, value = 1): Pcl5Token => ({ what, value, isRelative: false, length, data: 0 });
 
+/** Reads PCL 5 token by token, also where the bytes end amid an escape sequence. */
 export class Pcl5Syntax {
   /** Between the commands of one escape: what they are about. */
   #group: string | undefined;

@@ -28,6 +28,7 @@ interface Layout {
   readonly wraps: boolean;
 }
 
+/** The cursor and the margins of a PCL 5 page. */
 export class Pcl5Text {
   readonly #eject: () => void;
   #layout: Layout;
@@ -97,7 +98,7 @@ export class Pcl5Text {
     if (pitch > 0) this.#x = left + (Math.floor((this.#x - left) / (tabColumns * pitch)) + 1) * tabColumns * pitch;
   }
 
-  /** A line that would stand below the text is the first of the next page; without the skip, one below the page. */
+  /** Moves down by lines. A line below the text is the first of the next page; without the skip, one below the page. */
   lineFeed(lines = 1): void {
     const { top, length, height, skips, spacing } = this.#layout;
     this.#y += lines * spacing;
@@ -111,7 +112,7 @@ export class Pcl5Text {
     this.#y = this.#layout.top + this.#firstLine;
   }
 
-  /** By rows the cursor may leave the page, to the next one at most. */
+  /** Moves the cursor by rows; it may leave the page, to the next one at most. */
   moveRows(rows: number, isRelative: boolean): void {
     const { top, spacing, height } = this.#layout;
     this.#y = (isRelative ? this.#y : top + this.#firstLine) + rows * spacing;
@@ -164,7 +165,7 @@ export class Pcl5Text {
     this.#set({ wraps });
   }
 
-  /** Sets the length anew. `isBlank`: nothing stands on the page, so that the first line goes down with the margin. */
+  /** Sets the top margin, and the length anew. `isBlank`: the page has no marks, so that the first line goes down with the margin. */
   setTop(lines: number, isBlank: boolean): void {
     const { spacing, height, top } = this.#layout;
     const wanted = lines * spacing;
@@ -200,7 +201,7 @@ export class Pcl5Text {
     this.#layout = { ...this.#layout, ...change };
   }
 
-  /** Characters stand on their line, which is three quarters of the spacing below the one before. */
+  /** Offset of the first baseline: characters rest three quarters of the spacing below the line before. */
   get #firstLine(): number {
     return this.#layout.spacing * 0.75;
   }

@@ -32,6 +32,7 @@ export function mediaNumber(size: SizeClass): number | undefined {
   return number === undefined ? undefined : Number(number);
 }
 
+/** Creates a reader of PCL XL that reports each page, with its size and colour, to `pages`. */
 export function createPclXlReader(pages: PclPages): PclReader {
   let littleEndian: boolean | undefined;
   let value: number | Buffer = 0;

@@ -6,7 +6,7 @@ import { isDict, isName, type PdfDict, type PdfValue } from "./pdf-syntax.ts";
 /** Opens the bytes of a stream of that object. */
 export type StreamOpener = (ref: number, gen: number, bytes: Uint8Array) => Uint8Array;
 
-/** `password`: someone must be asked. `unknown`: a handler we do not know; an engine may. */
+/** Result of opening an encrypted PDF. `password`: its owner must be asked. `unknown`: a handler we do not know; an engine may. */
 export type CryptAnswer = StreamOpener | "password" | "unknown";
 
 const padding = Buffer.from("28bf4e5e4e758a4164004e56fffa01082e2e00b6d0683e802f0ca9fe6453697a", "hex");
@@ -15,7 +15,7 @@ const md5 = (...parts: Uint8Array[]): Buffer => parts.reduce((hash, part) => has
 const sha = (bits: 256 | 384 | 512, ...parts: Uint8Array[]): Buffer =>
   parts.reduce((hash, part) => hash.update(part), createHash(`sha${bits}`)).digest();
 
-/** `resolve` follows references; `id` is the first part of the trailer's ID. */
+/** Tries the empty password on an encrypted PDF. `resolve` follows references; `id` is the first part of the trailer's ID. */
 export function openWithoutPassword(encrypt: PdfDict, id: Uint8Array, resolve: (value: PdfValue | undefined) => PdfValue): CryptAnswer {
   const get = (key: string): PdfValue => resolve(encrypt.get(key));
   const number = (key: string, otherwise: number): number => {

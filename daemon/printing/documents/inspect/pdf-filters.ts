@@ -4,7 +4,7 @@ import { PdfDamage, PdfTooLarge } from "./pdf-syntax.ts";
 
 type Filter = (bytes: Uint8Array, mostBytes: number) => Uint8Array;
 
-/** By their names, the short ones too. Pictures have others. */
+/** Filters by their names, the short ones too. Pictures have others. */
 const filters: Readonly<Record<string, Filter>> = {
   FlateDecode: inflate,
   Fl: inflate,
@@ -18,7 +18,7 @@ const filters: Readonly<Record<string, Filter>> = {
   RL: fromRuns,
 };
 
-/** Throws PdfDamage for a filter that instructions do not have, PdfTooLarge beyond `mostBytes`. */
+/** Decodes a stream by its filters in turn. Throws PdfDamage for a filter that instructions do not have, PdfTooLarge beyond `mostBytes`. */
 export function unfiltered(bytes: Uint8Array, names: readonly string[], mostBytes: number): Uint8Array {
   return names.reduce((encoded, name) => {
     const filter = filters[name];

@@ -29,7 +29,7 @@ const refsOf = (file: PdfFile, value: PdfValue | undefined): readonly PdfRef[] =
   return isArray(all) ? all.filter(isRef) : [];
 };
 
-/** By its own word for print, else by that for the screen; undefined where it has neither. */
+/** Says whether a layer is printed: by its own word for print, else by that for the screen; undefined where it has neither. */
 function isPrinted(file: PdfFile, layer: PdfRef): boolean | undefined {
   const dict = file.resolve(layer);
   const usage = isDict(dict) ? file.resolve(dict.get("Usage")) : null;

@@ -5,7 +5,10 @@ import type { Correction } from "./pdf-pages.ts";
 import { type PdfDict, type PdfValue, writePdf } from "./pdf-syntax.ts";
 import type { XrefEntry } from "./pdf-xref.ts";
 
-/** The bytes to append. After a search, the update lists every object found, so that no engine has to search again. */
+/**
+ * Writes the bytes to append to a PDF for these corrections.
+ * After a search, the update lists every object found, so that no engine has to search again.
+ */
 export function mendPdf(file: PdfFile, corrections: readonly Correction[]): Uint8Array {
   const { xref, source } = file;
   const rows = new Map<number, Row>();

@@ -19,13 +19,13 @@ const mostTerms = 10_000;
 /** Instructions of nested drawings that are read, all together. Beyond that a document is as large as it looks, and its engine has a time limit. */
 const mostReadBytes = 128 * 1024 * 1024;
 
-/** An operator that draws something with a name, and the category where its name stands. Text with such words in it does no harm. */
+/** An operator that draws something with a name, and the category that lists its name. Text with such words in it does no harm. */
 const uses = /\/([^\s()<>[\]{}/%]+)(?:\s+[-+.\d]+)?\s+(Do|gs|scn|SCN|Tf)(?![A-Za-z])/g;
 const categories: Readonly<Record<string, string>> = { Do: "XObject", gs: "ExtGState", scn: "Pattern", SCN: "Pattern", Tf: "Font" };
 
 const drawing = new Set(Object.values(categories));
 
-/** Throws PdfEndless where something that a page may draw draws itself, or more than any engine ends with. */
+/** Follows the drawings of all pages. Throws PdfEndless where one draws itself, or more than any engine ends with. */
 export function checkNesting(file: PdfFile, pages: Iterable<readonly [resources: PdfValue, annotations: PdfValue | undefined]>): void {
   const nesting = new Nesting(file);
   try {
@@ -37,7 +37,7 @@ export function checkNesting(file: PdfFile, pages: Iterable<readonly [resources:
 
 class Nesting {
   readonly #file: PdfFile;
-  /** By the number of a stream, how many drawings it leads to, itself included; undefined while it is followed. */
+  /** Number of drawings that a stream leads to, itself included, by its object number; undefined while it is followed. */
   readonly #weights = new Map<number, number | undefined>();
   /** Resources that many pages and forms share are looked through once. */
   readonly #checked = new Set<number>();

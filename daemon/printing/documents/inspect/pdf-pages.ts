@@ -36,7 +36,7 @@ const fewestNodes = 10_000;
 interface InheritedBoxes {
   readonly media: PdfValue;
   readonly crop: PdfValue;
-  /** Resources as they stand there: a reference is followed once for all pages that share it. */
+  /** Resources, unresolved: a reference is followed once for all pages that share it. */
   readonly resources: PdfValue;
 }
 
@@ -55,7 +55,7 @@ interface CountedNode {
   pages: number;
 }
 
-/** Throws PdfEndless where a page would never be drawn. */
+/** Lists the pages of a PDF with their sizes, or refuses it. Throws PdfEndless where a page would never be drawn. */
 export function walkPages(file: PdfFile, mostPages: number): PdfPageTree | Refusal {
   const drawn: (readonly [resources: PdfValue, annotations: PdfValue | undefined])[] = [];
   const root = file.resolve(file.xref.trailer.get("Root"));

@@ -31,7 +31,7 @@ const printedAnnotations = 0x01 | 0x800;
 /** fpdf_flatten.h. */
 const [flattened, forPrint] = [1, 1];
 
-/** Loading takes about 80 ms and 30 MB, so once a process. */
+/** Loads PDFium, which takes about 80 ms and 30 MB: once a process. */
 export async function loadPdfium(): Promise<Pdfium> {
   const library = await PDFiumLibrary.init();
   const module: Module = library["module"];

@@ -21,7 +21,7 @@ const fileBytes = 1024 * 1024;
 
 const openFiles = 64;
 
-/** `pages`: how many there are, if the page tree could be read. */
+/** Draws the pages of a PDF to find their colour. `pages`: how many there are, if the page tree could be read. */
 export async function drawWithPoppler(
   document: HeldDocument,
   poppler: Poppler,

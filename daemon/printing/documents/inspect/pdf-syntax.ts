@@ -42,9 +42,13 @@ export class PdfCutShort extends PdfDamage {}
  */
 const leadsToPages: ReadonlySet<string> = new Set(["Root", "Pages", "Kids", "Type"]);
 
+/** Says whether a PDF value is a dictionary. */
 export const isDict = (value: PdfValue | undefined): value is PdfDict => value instanceof Map;
+/** Says whether a PDF value is an array. */
 export const isArray = (value: PdfValue | undefined): value is readonly PdfValue[] => Array.isArray(value);
+/** Says whether a PDF value is a reference to an object. */
 export const isRef = (value: PdfValue | undefined): value is PdfRef => typeof value === "object" && value !== null && "ref" in value;
+/** Says whether a PDF value is a name; with `name`, that very name. */
 export const isName = (value: PdfValue | undefined, name?: string): value is PdfName =>
   typeof value === "object" && value !== null && "name" in value && (name === undefined || value.name === name);
 
@@ -57,6 +61,7 @@ const isSpace = (byte: number | undefined): boolean => byte !== undefined && spa
 const isRegular = (byte: number | undefined): byte is number => byte !== undefined && !space.has(byte) && !delimiters.has(byte);
 const isDigit = (byte: number | undefined): boolean => byte !== undefined && byte >= 0x30 && byte <= 0x39;
 
+/** Reads words and values from the bytes of a PDF, from `at` on. */
 export class PdfScanner {
   readonly bytes: Uint8Array;
   at: number;
@@ -198,7 +203,7 @@ export class PdfScanner {
     return Uint8Array.from(out);
   }
 
-  /** Stands on the backslash; leaves `at` on the last byte of the escape. Undefined: a line continued. */
+  /** Reads the escape whose backslash is at `at`, and leaves `at` on its last byte. Undefined: a line continued. */
   #escape(): number | undefined {
     const byte = this.bytes[++this.at];
     if (byte === undefined) throw new PdfCutShort("ends inside a string");

@@ -61,7 +61,7 @@ const mostObjects = 1_000_000;
 /** Updates saved one after the other. */
 const mostSections = 1_000;
 
-/** "startxref" stands in the last 1024 bytes (implementation note 18 of the reference); some writers add more. */
+/** Bytes searched at the end: "startxref" is in the last 1024 bytes (implementation note 18 of the reference); some writers add more. */
 const tailBytes = 4096;
 const headBytes = 1024;
 

@@ -20,12 +20,13 @@ export interface PdfTools {
   readonly pdfium: () => Promise<Pdfium>;
   /** The engine an inspector died with, looking at this document before. */
   readonly avoid: PdfEngineName | undefined;
-  /** Told before an engine begins: if this process dies, that one is to be avoided. */
+  /** Called before an engine begins: if this process dies, that one is to be avoided. */
   readonly trying: (engine: PdfEngineName) => void;
-  /** Told which pages, from 1, came out white. */
+  /** Called with the pages, from 1, that came out white. */
   readonly blank?: (pages: readonly number[]) => void;
 }
 
+/** Finds the size and colour of each page of a PDF, or refuses it. Where one engine gives up, the next draws. */
 export async function inspectPdf(document: HeldDocument, tools: PdfTools): Promise<DocumentFacts | Refusal> {
   const tree = readTree(document, tools.settings);
   if (isRefusal(tree)) return tree;

@@ -4,7 +4,7 @@ import { crc32, deflateSync } from "node:zlib";
 const signature = Uint8Array.of(0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a);
 const trueColour = 2;
 
-/** `pixels`: rows of blue, green, red and an unused byte each, as PDFium draws them. */
+/** Encodes a picture as PNG. `pixels`: rows of blue, green, red and an unused byte each, as PDFium draws them. */
 export function pngOf(pixels: Uint8Array, columns: number, rows: number): Uint8Array {
   const header = Buffer.alloc(13);
   header.writeUInt32BE(columns, 0);

@@ -11,7 +11,10 @@ export interface PpmPicture {
 
 const paper = Buffer.alloc(64 * 1024, 255);
 
-/** Compared by the processor's quickest way: most pages end at their first line of text, the others are white. */
+/**
+ * Says whether all bytes are white, by the processor's quickest comparison: most pages end at their first line of text, the others are
+ * white.
+ */
 export function isWhite(bytes: Uint8Array): boolean {
   for (let at = 0; at < bytes.length; at += paper.length) {
     const piece = bytes.subarray(at, at + paper.length);
@@ -31,6 +34,7 @@ export interface PpmReader {
 /** "P6 99999 99999 255 " and some room. */
 const longestHeader = 64;
 
+/** Creates a reader that notes each picture's size, and whether it is coloured or blank, without keeping its pixels. */
 export function createPpmReader(rule: ColorRule, limits: { pictures: number; pixels: number }): PpmReader {
   const pictures: PpmPicture[] = [];
   let header = "";

@@ -10,6 +10,7 @@ import {
   type RasterPage,
 } from "./raster.ts";
 
+/** Creates a streaming decoder of PWG raster. */
 export const createPwgDecoder = (limits: RasterLimits, drawing?: Drawing): RasterDecoder =>
   createRasterDecoder(pwgDialect, limits, drawing);
 

@@ -53,6 +53,7 @@ const longestLineBytes = 2_500_000;
 /** Takes the pixels of a page as they are decoded; by default they are looked at for colour. */
 export type Drawing = (page: RasterPage) => Cells;
 
+/** Creates a streaming decoder for one dialect of raster, which finds pages, their colour, copies and sides. */
 export function createRasterDecoder(dialect: RasterDialect, limits: RasterLimits, drawing?: Drawing): RasterDecoder {
   let rest: Uint8Array = new Uint8Array(0);
   let fileSeen = false;
@@ -143,7 +144,7 @@ interface LineDecoder {
 function createLineDecoder(page: RasterPage, fillsLines: boolean, cells: Cells | undefined): LineDecoder {
   const { unitBytes, unitsPerLine, height } = page;
   let line = 0;
-  let repeat = 0; // lines the current one stands for; 0: its repeat code comes next
+  let repeat = 0; // times that the current line comes; 0: its repeat code comes next
   let unit = 0;
   let damaged = false;
 
@@ -197,7 +198,7 @@ export interface Cells {
   /** The unit at `at`, `count` times from the unit `x` of the line on. */
   run(bytes: Uint8Array, at: number, x: number, count: number): void;
   literal(bytes: Uint8Array, at: number, x: number, count: number): void;
-  /** The line is complete, and stands `repeat` times from `line` on; what was not given is white. */
+  /** Ends a line, which comes `repeat` times from `line` on; what was not given is white. */
   endLine(line: number, repeat: number): void;
   color(): boolean;
 }

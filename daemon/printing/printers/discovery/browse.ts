@@ -16,6 +16,7 @@ interface BrowseDeps {
   readonly log: Log;
 }
 
+/** Lists the printers that answer a question by multicast DNS. */
 export async function browse({ clock, log }: BrowseDeps, interfaces: SearchedInterfaces): Promise<AnnouncedPrinter[]> {
   const heard = new Announcements();
   // One socket for each interface: a question sent without one leaves by the default route only.

@@ -30,6 +30,7 @@ interface DiscoveryDeps extends SnmpDeps {
   readonly readers?: () => readonly SnmpUser[];
 }
 
+/** Creates the search for printers over USB, DNS-SD and SNMP. */
 export function createDiscovery({ log, usb, interfaces, readers = () => [], ...snmp }: DiscoveryDeps): Discovery {
   const { clock } = snmp;
   let looking: Promise<readonly AnnouncedPrinter[]> | undefined;

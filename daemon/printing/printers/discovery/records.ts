@@ -27,7 +27,7 @@ export interface Question {
   readonly type: "PTR" | "SRV" | "TXT" | "A";
 }
 
-/** With TLS first: a printer that announces both is spoken to encrypted. */
+/** Service types, the one with TLS first: a printer that announces both is spoken to encrypted. */
 const services = [
   { type: "_ipps._tcp.local", scheme: "ipps" },
   { type: "_ipp._tcp.local", scheme: "ipp" },
@@ -35,7 +35,7 @@ const services = [
 
 export const browseQuestions: readonly Question[] = services.map(({ type }) => ({ name: type, type: "PTR" }));
 
-/** More than any network a box stands in has; a host that announces without end fills no memory. */
+/** Limit on announcements, more than any real network has: a host that announces without end fills no memory. */
 const mostInstances = 500;
 const longestText = 127;
 
@@ -49,6 +49,7 @@ interface Instance {
   from: string;
 }
 
+/** Collects DNS records until they describe printers. */
 export class Announcements {
   readonly #instances = new Map<string, Instance>();
   readonly #hosts = new Map<string, string>();

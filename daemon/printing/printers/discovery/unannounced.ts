@@ -4,7 +4,10 @@ import type { AnsweringPrinter } from "../snmp/network-search.ts";
 import { candidates, type ProbedAddress, probeAddress, type ProbeDeps } from "./probe.ts";
 import type { AnnouncedPrinter } from "./records.ts";
 
-/** `announced`: known already, and better. Those that take jobs in no way of ours are left out. */
+/**
+ * Finds the address for jobs of each answering printer that is not `announced`: those are known already, and better.
+ * Printers that take jobs in no way of ours are left out.
+ */
 export async function unannounced(
   answering: readonly AnsweringPrinter[],
   announced: readonly AnnouncedPrinter[],

@@ -40,7 +40,7 @@ export interface Progress {
   readonly impressions?: number;
   /** Reasons why the printer has stopped: for this job, or for the one before it. */
   readonly reasons?: readonly string[];
-  /** Jobs before this one at this box, while it waits; absent: the printer has a job of someone else. */
+  /** Jobs before this one at this box, while it waits; absent: the printer has another sender's job. */
   readonly ahead?: number;
   /** Said by delivery once a printer has stood still for long: the person may wait, or stop and be refunded. */
   readonly mayStop?: boolean;

@@ -3,8 +3,10 @@ import type { Clock } from "../../../runtime/clock.ts";
 import { Fault } from "../../../runtime/faults.ts";
 import type { PrinterDevice } from "./contract.ts";
 
+/** Says whether the path of a counted printer's address has exactly two parts. */
 export const isCountedPath = (pathname: string): boolean => /^\/[^/]+\/[^/]+$/.test(pathname);
 
+/** Creates a device that is always idle, takes no format, and fails every print. */
 export function createCountedPrinter(clock: Clock): PrinterDevice {
   const notHere = (): Promise<never> =>
     Promise.reject(new Fault("printer-failed", "this printer is only counted", { retry: "never", trouble: "printer-cannot" }));

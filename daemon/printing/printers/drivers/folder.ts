@@ -45,6 +45,7 @@ interface FolderDeps {
   readonly controls?: SimulatedControls;
 }
 
+/** Creates the printer that writes into `directory`; it offers colour and both sides. */
 export function createFolderPrinter(directory: string, deps: FolderDeps): PrinterDevice {
   const { clock, controls } = deps;
   return {

@@ -41,6 +41,7 @@ type HostAndPort = { readonly host: string; readonly port: number };
 
 const family = (address: string): "ipv4" | "ipv6" => (isIP(address) === 6 ? "ipv6" : "ipv4");
 
+/** Knows the ports of this box and the addresses of the others, and lists what a connection to a printer must not reach. */
 export class Guard {
   readonly #ownPorts = new Set<number>();
   readonly #boxes: () => readonly HostAndPort[];

@@ -19,6 +19,7 @@ interface Counter {
 
 export const nothingSeen: ReadingSummary = { last: undefined, impressions: { wentBack: false }, sheets: { wentBack: false } };
 
+/** Adds a reading of a job to the summary of those before. */
 export const see = (seen: ReadingSummary, reading: JobReading): ReadingSummary => ({
   last: reading,
   impressions: counted(seen.impressions, reading.impressions),
@@ -32,7 +33,7 @@ function counted(before: Counter, now: number | undefined): Counter {
 
 /**
  * Reason in the evidence, beside the printer's own words, for the operator's report. A lower last count is believed; 0 after a higher
- * number is a reset, and the highest number stands.
+ * number is a reset, and the highest number counts.
  */
 export const counterWentBack = "quoin-counter-went-back";
 
@@ -44,7 +45,7 @@ export const counterWentBack = "quoin-counter-went-back";
 const settled = ({ last, highest }: Counter): number | undefined =>
   last !== undefined && last > 0 ? last : highest !== undefined && highest > 0 ? highest : last;
 
-/** `keeps`: it was asked to drop the job, and has it still. */
+/** Turns the readings of a job into evidence. `keeps`: the printer was asked to drop the job, and has it still. */
 export function evidenceOf(seen: ReadingSummary, final: FinalState, sent: boolean, keeps = false): Evidence {
   const [impressions, sheets] = [settled(seen.impressions), settled(seen.sheets)];
   const reasons = [...(seen.last?.reasons ?? []), ...(seen.impressions.wentBack ? [counterWentBack] : [])];
@@ -58,13 +59,17 @@ export function evidenceOf(seen: ReadingSummary, final: FinalState, sent: boolea
   };
 }
 
+/** The final state that a job's state means; undefined: the job is not over. */
 export const finalOf = (state: JobState | undefined): Exclude<FinalState, "unknown"> | undefined =>
   state === "completed" || state === "aborted" || state === "canceled" ? state : undefined;
 
-/** The document has not arrived in full (RFC 8011 §5.3.8): such a job can only be canceled, never completed by us. */
+/** Says whether the document has not arrived in full (RFC 8011 §5.3.8): such a job can only be canceled, never completed by us. */
 export const isIncomplete = ({ state, reasons }: JobReading): boolean =>
   finalOf(state) === undefined &&
   (state === "pending-held" || reasons.includes("job-incoming") || reasons.includes("job-data-insufficient"));
 
-/** Many printers leave the job at `processing` when paper runs out and say it in these reasons, or in the printer's own state only. */
+/**
+ * Says whether a job is stopped.
+ * Many printers leave it at `processing` when paper runs out and say it in its reasons, or in the printer's own state only.
+ */
 export const isStopped = ({ state, reasons }: JobReading): boolean => state === "processing-stopped" || reasons.includes("printer-stopped");

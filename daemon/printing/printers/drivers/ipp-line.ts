@@ -33,7 +33,7 @@ export interface IppDeps {
 
 type CallOptions = Pick<IppCall, "document" | "taken" | "answerTimeoutMs">;
 
-/** The way to one printer. */
+/** The connection to one IPP printer, with the checks of its certificate and its address. */
 export class Line {
   readonly uri: string;
   readonly clock: Clock;
@@ -194,5 +194,6 @@ export class RemoteJob implements JobView {
 /** Time limit while a user waits for the sentence that follows. */
 const clearLimitMs = 5_000;
 
+/** Builds a Fault printer-failed. */
 export const failed = (message: string, retry: Fault["retry"], trouble?: PrinterTrouble, cause?: unknown): Fault =>
   new Fault("printer-failed", message, { retry, cause, ...defined({ trouble }) });

@@ -109,8 +109,10 @@ const described: readonly [string, ...string[]] = [
 const asking = (...names: readonly [string, ...string[]]): readonly Attribute[] => [keyword("requested-attributes", ...names)];
 const jobWords = asking("job-id", "job-name", "job-state", "job-state-reasons", "job-impressions-completed", "job-media-sheets-completed");
 
+/** Builds the Get-Printer-Attributes request for a printer's capabilities. */
 export const askPrinter = (asker: Requester): Message =>
   request(operations.getPrinterAttributes, asker, { operation: asking(...described) });
+/** Builds the Get-Printer-Attributes request for a printer's state, loaded paper and supplies. */
 export const askStatus = (asker: Requester): Message =>
   request(operations.getPrinterAttributes, asker, {
     operation: asking("printer-state", "printer-state-reasons", "media-ready", ...supplyWords),
@@ -119,21 +121,27 @@ export const askStatus = (asker: Requester): Message =>
 const jobName = (order: PrintOrder): Attribute =>
   nameValue("job-name", cut(`${tokenOf(order.reference)} ${printable(order.title)}`, longestName));
 
+/** Builds the Create-Job request, with the job's name and its ticket. */
 export const createJob = (asker: Requester, order: PrintOrder, announced: AnnouncedCapabilities): Message =>
   request(operations.createJob, asker, { operation: [jobName(order)], template: ticketAttributes(order.ticket, announced) });
+/** Builds the Print-Job request, with the job's name, its format and its ticket. */
 export const printJob = (asker: Requester, order: PrintOrder, announced: AnnouncedCapabilities): Message =>
   request(operations.printJob, asker, {
     operation: [jobName(order), mime("document-format", order.format)],
     template: ticketAttributes(order.ticket, announced),
   });
+/** Builds the Send-Document request for a job's one and last document. */
 export const sendDocument = (asker: Requester, job: number, order: PrintOrder): Message =>
   request(operations.sendDocument, asker, { job, operation: [mime("document-format", order.format), boolean("last-document", true)] });
+/** Builds the Cancel-Job request. */
 export const cancelJob = (asker: Requester, job: number): Message => request(operations.cancelJob, asker, { job });
+/** Builds the Get-Job-Attributes request for a job's state and counters. */
 export const askJob = (asker: Requester, job: number): Message => request(operations.getJobAttributes, asker, { job, operation: jobWords });
 
 /** Deeper histories are not searched: ours is among the newest (RFC 8011 §4.2.6.2 orders them so), and an answer has a limit too. */
 const mostJobs = 500;
 
+/** Builds the Get-Jobs request for a limited number of completed, or of not completed, jobs. */
 export const askJobs = (asker: Requester, which: "completed" | "not-completed"): Message =>
   request(operations.getJobs, asker, { operation: [integer("limit", mostJobs), keyword("which-jobs", which), ...jobWords] });
 
@@ -148,6 +156,7 @@ export interface JobReading {
 
 const stateNames = new Map<number, JobState>(Object.entries(jobStates).map(([name, number]) => [number, name as JobState]));
 
+/** Reads id, name, state and counters from a job group; those that the printer did not report are absent. */
 export function readJob(from: Group | undefined): JobReading {
   const [id, name] = [numberOf(from, "job-id"), textOf(from, "job-name")];
   const state = stateNames.get(numberOf(from, "job-state") ?? 0);
@@ -158,6 +167,7 @@ export function readJob(from: Group | undefined): JobReading {
     ...defined({ name, state, impressions, sheets }),
   };
 }
+/** Reads the first job of an answer. */
 export const readTheJob = (answer: Message): JobReading => readJob(groupOf(answer, tags.job));
 
 /** The job that carries this token in its name, newest id first. */
@@ -182,6 +192,7 @@ const keywords = (from: Group | undefined, name: string, most: number): readonly
     .filter((each) => each !== "none" && each.length <= longestKeyword && /^[A-Za-z0-9][A-Za-z0-9._+/-]*$/.test(each))
     .slice(0, most);
 
+/** Reads a printer's capabilities from its answer to {@link askPrinter}. */
 export function readAnnounced(answer: Message, askedAt: number): AnnouncedCapabilities {
   const from = groupOf(answer, tags.printer);
   const modes = keywords(from, "print-color-mode-supported", mostModes);
@@ -217,7 +228,7 @@ export function readAnnounced(answer: Message, askedAt: number): AnnouncedCapabi
 /** Some printers answer the name of the attribute where they have none: CUPS knows them, too (backend/ipp.c). */
 const isPrintServer = (cupsVersion: string | undefined): boolean => cupsVersion !== undefined && cupsVersion !== "cups-version";
 
-/** With or without a severity, such as `spool-area-full-report` (RFC 8011 §5.4.12). */
+/** Says whether the printer's spool is full, with or without a severity, such as `spool-area-full-report` (RFC 8011 §5.4.12). */
 const isFull = (from: Group | undefined): boolean =>
   keywords(from, "printer-state-reasons", mostReasons).some((each) => /^spool-area-full(-|$)/.test(each));
 
@@ -249,7 +260,7 @@ function readRaster(from: Group | undefined): Pick<Capabilities, "raster"> {
 const several = (from: number, to: number): number[] =>
   Array.from({ length: 16 }, (_, i) => i + 1).filter((each) => each >= from && each <= to);
 
-/** undefined: the printer did not say. */
+/** Reads a printer's status from its answer to {@link askStatus}; undefined: the printer did not say its state. */
 export function readStatus(answer: Message): PrinterStatus | undefined {
   const from = groupOf(answer, tags.printer);
   const number = numberOf(from, "printer-state");
@@ -259,7 +270,7 @@ export function readStatus(answer: Message): PrinterStatus | undefined {
   return state && { state, reasons, supplies: readSupplies(answer), ...(mediaReady ? { mediaReady } : {}) };
 }
 
-/** In the order of Apple's DM1 to DM4. */
+/** Ways to turn the back of a sheet, in the order of Apple's DM1 to DM4. */
 const backs: readonly SheetBack[] = ["normal", "flipped", "rotated", "manual-tumble"];
 const [coarsestDpi, finestDpi, mostDpi] = [72, 4_800, 8];
 

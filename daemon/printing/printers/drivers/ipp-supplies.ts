@@ -20,6 +20,7 @@ export const supplyWords = [
 /** PWG 5100.13: an octetString has at most 1023 octets. */
 const longestValue = 1_023;
 
+/** Reads the supplies from an answer to Get-Printer-Attributes; empty where it has neither list. */
 export function readSupplies(answer: Message): readonly Supply[] {
   const from = groupOf(answer, tags.printer);
   const markers = fromMarkers(from);

@@ -39,7 +39,7 @@ export interface WatchResult {
   readonly isSetAside?: boolean;
 }
 
-/** From a short job's end to the person's notice, and from a long job's to a load on the printer's small processor. */
+/** Range of the polling interval: short, so that the user soon hears of a short job's end; long, to spare the printer's small processor. */
 const [shortestPollMs, longestPollMs] = [100, 2_000];
 /** Longer than any pause between two pages of a working printer that we saw; then its own state is asked too. */
 const unmovedMs = 5_000;
@@ -91,7 +91,9 @@ export async function watchJob(
 /** Between two tries of one job CUPS shows it as stopped for a moment, too. */
 const asideMs = 2_000;
 
-/** CUPS leaves such a job at processing-stopped while its printer is ready: a printer that stands still says so itself. */
+/**
+ * Says whether the printer set a job aside: CUPS leaves it at processing-stopped and stays ready, while a stopped printer says so itself.
+ */
 async function isSetAside(view: JobView, signal: AbortSignal, { last }: ReadingSummary): Promise<boolean> {
   if (last?.state !== "processing-stopped") return false;
   return (await view.status(signal).catch(() => undefined))?.state === "idle";
@@ -164,7 +166,7 @@ export async function cancelJobAndConfirm(
 /** Counters were seen to lag the final state by up to a page's time; 2 s without change is taken for the end of it, 15 s for the limit. */
 const [steadyMs, lagLimitMs] = [2_000, 15_000];
 
-/** Asks on after the final state until the counter stands still, or shows what was sent. */
+/** Asks on after the final state until the counter stops moving, or shows what was sent. */
 export async function lateCounters(
   { clock, view }: Pick<WatchDeps, "clock" | "view">,
   from: ReadingSummary,

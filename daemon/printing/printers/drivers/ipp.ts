@@ -218,12 +218,15 @@ async function transfer(line: Line, job: RemoteJob, order: PrintOrder, following
 /** Among the reasons, beside the printer's own. */
 const refuses: PrinterTrouble = "printer-refuses";
 
-/** ippeveprinter and others answer when the job is printed. It is watched meanwhile, so this limit delays no user. */
+/**
+ * Time limit for the answer to a document: ippeveprinter and others answer when the job is printed.
+ * The job is watched during that time, so this limit delays no user.
+ */
 const documentAnswerMs = 10 * 60_000;
-/** From a job's end to the answer of the request that brought it. */
+/** Time limit from a job's end to the answer of the request that brought it. */
 const lateAnswerMs = 5_000;
 
-/** Time for which a printer is awaited that was lost again while a recalled job printed; then what is proven stands. */
+/** Time for which a printer is awaited that was lost again while a recalled job printed; then what is proven counts. */
 const lostAfterMs = 15 * 60_000;
 
 async function recall(

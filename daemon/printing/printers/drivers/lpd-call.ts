@@ -27,7 +27,7 @@ export class LpdCall {
     this.#answers = socket[Symbol.asyncIterator]();
   }
 
-  /** From a trusted port where the system lets us have one. Throws Fault printer-failed. */
+  /** Connects, from a trusted port where the system lets us have one. Throws Fault printer-failed. */
   static async open(address: Address, clock: Clock, signal: AbortSignal): Promise<LpdCall> {
     for (const localPort of trustedPorts) {
       try {

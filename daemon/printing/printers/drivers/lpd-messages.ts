@@ -21,23 +21,31 @@ export interface LpdJob {
 
 const host = "quoin";
 
-/** RFC 1179 §7, with its limits. A file is printed as often as it is named, as every spooler since BSD has it. */
+/**
+ * Writes a job's control file, within the limits of RFC 1179 §7.
+ * A file is printed as often as it is named, as every spooler since BSD has it.
+ */
 export function controlFile({ number, title, user, copies }: LpdJob): string {
   const [file, name] = [dataName(number), plain(title, 99) || "document"];
   const print = `l${file}\n`.repeat(copies);
   return `H${host}\nP${plain(user, 31).replace(/ /g, "_") || host}\nJ${name}\n${print}U${file}\nN${name}\n`;
 }
 
+/** Name of a job's data file. */
 export const dataName = (number: string): string => `dfA${number}${host}`;
+/** Name of a job's control file. */
 export const controlName = (number: string): string => `cfA${number}${host}`;
 
-/** §5.2, §6.2 and §6.3; §5.3 asks for the queue in short. */
+/** The line that opens a job at a queue (RFC 1179 §5.2). */
 export const receiveJob = (queue: string): string => `\x02${queue}\n`;
+/** The line that announces a control file (RFC 1179 §6.2). */
 export const receiveControl = (bytes: number, name: string): string => `\x02${bytes} ${name}\n`;
+/** The line that announces a data file (RFC 1179 §6.3). */
 export const receiveData = (bytes: number, name: string): string => `\x03${bytes} ${name}\n`;
+/** The line that asks for the short state of a queue (RFC 1179 §5.3). */
 export const askQueue = (queue: string): string => `\x03${queue} \n`;
 
-/** Queues are told of in words that are each server's own; these stand in most. */
+/** Reads a queue's state from a server's text. Each server has its own words; these occur in most. */
 export function readQueue(text: string): "idle" | "processing" | "stopped" {
   if (/\bnot ready\b|\b(?:disabled|stopped|stalled|down)\b/i.test(text)) return "stopped";
   return text.trim() === "" || /\bno entries\b|\bqueue is empty\b/i.test(text) ? "idle" : "processing";

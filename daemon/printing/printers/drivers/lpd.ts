@@ -177,7 +177,7 @@ async function transfer(
   return fault;
 }
 
-/** By its page counter where it has one, else by the server's word that everything arrived. */
+/** Finds a job's evidence: by the printer's page counter where it has one, else by the server's word that everything arrived. */
 async function outcome(job: RawJob, broken: boolean, signal: AbortSignal): Promise<Evidence> {
   const stopped = signal.aborted ? "canceled" : "aborted";
   const reasons = signal.aborted ? { reasons: [stoppedByPerson] } : {};

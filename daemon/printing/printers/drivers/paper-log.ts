@@ -80,6 +80,7 @@ export interface PaperLog {
   close(): Promise<void>;
 }
 
+/** Opens the paper log for appending; each line is synced. */
 export async function openPaperLog(directory: string): Promise<PaperLog> {
   const file = await open(fileOf(directory), "a+");
   // A line that a crash cut short must not swallow the next one.

@@ -48,7 +48,7 @@ export interface PjlReport {
   readonly variables?: PjlEntries;
 }
 
-/** `known`: before it said anything. */
+/** Reads capabilities from a printer's PJL report. `known`: those believed before it said anything. */
 export function abilitiesOf(
   { model = "", config = new Map(), variables = new Map() }: PjlReport,
   askedAt: number,

@@ -7,7 +7,7 @@ export type PjlAnswer =
   | { readonly kind: "echo"; readonly words: string }
   | { readonly kind: "id"; readonly model: string }
   | { readonly kind: "config" | "variables"; readonly entries: PjlEntries }
-  /** Asked for, timed, or because it changed. */
+  /** A status that was asked for, timed, or sent because it changed. */
   | { readonly kind: "status"; readonly code: number; readonly online?: boolean }
   | { readonly kind: "pagecount"; readonly pages: number }
   | { readonly kind: "page"; readonly page: number }
@@ -19,7 +19,7 @@ export type PjlAnswer =
       readonly result?: string;
     };
 
-/** By name, in capitals. */
+/** Entries by name, in capitals. */
 export type PjlEntries = ReadonlyMap<string, PjlEntry>;
 export interface PjlEntry {
   readonly value?: string;
@@ -61,7 +61,7 @@ export class PjlReader {
   }
 }
 
-/** The last one that begins in this text: one cut off by the printer may stand before it. */
+/** Reads the last answer that begins in this text: one cut off by the printer may come before it. */
 export function readAnswer(text: string): PjlAnswer | undefined {
   const start = text.toUpperCase().lastIndexOf("@PJL ");
   if (start < 0) return undefined;

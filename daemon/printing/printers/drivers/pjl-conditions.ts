@@ -19,13 +19,13 @@ const known: Readonly<Record<number, string>> = {
   40096: "door-open",
 };
 
-/** By their first two digits: 15 output bins, 41 paper to load, 42 and 44 jams. */
+/** Reasons by the first two digits of a code: 15 output bins, 41 paper to load, 42 and 44 jams. */
 const families: Readonly<Record<number, string>> = { 15: "output-area-full", 41: "media-empty", 42: "media-jam", 44: "media-jam" };
 /** Codes that stop printing although the printer reports itself online; so do hardware errors. */
 const halting: readonly number[] = [41, 42, 44, 50];
 const haltingCodes: readonly number[] = [40_021, 40_022];
 
-/** undefined: it is no state of the device, such as a command that was not understood. */
+/** Translates a status code; undefined: it is no state of the device, such as a command that was not understood. */
 export function conditionOf(code: number, online: boolean | undefined): PrinterStatus | undefined {
   const family = Math.floor(code / 1000);
   if (family < 10 || family >= 60 || (family >= 20 && family < 30) || family === 32) return undefined;

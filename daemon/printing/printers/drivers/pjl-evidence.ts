@@ -28,6 +28,7 @@ const results: Readonly<Record<string, Pick<NonNullable<PjlJobReport["end"]>, "f
   RESOURCE_CANCELED: { final: "aborted", reasons: ["resources-are-not-ready"] },
 };
 
+/** Adds one answer of the printer to the report on the job that has `token` in its name. */
 export function hear(heard: PjlJobReport, answer: PjlAnswer, token: string): PjlJobReport {
   switch (answer.kind) {
     case "echo":
@@ -55,13 +56,13 @@ export function hear(heard: PjlJobReport, answer: PjlAnswer, token: string): Pjl
   }
 }
 
-/** By its own counter, which counts whatever else it printed meanwhile. */
+/** Pages since the job began by the printer's own counter, which counts whatever else it printed in that time. */
 const difference = ({ before, counter }: PjlJobReport): number | undefined =>
   before !== undefined && counter !== undefined && counter >= before ? counter - before : undefined;
 
 /**
- * Best first: what it says of the whole job, the last page it told of, its counter. Many say 0 where they do not count, so any number proves more than
- * a 0 does.
+ * Counts a job's impressions, by the best source first: what the printer says of the whole job, the last page it told of, its counter.
+ * Many say 0 where they do not count, so any number proves more than a 0 does.
  */
 export function impressionsOf(heard: PjlJobReport): number | undefined {
   const counted = difference(heard);
@@ -70,6 +71,7 @@ export function impressionsOf(heard: PjlJobReport): number | undefined {
   return told.find((pages) => pages > 0) ?? told[0];
 }
 
+/** Turns the report on a job into evidence; without a count of impressions its source is the quote. */
 export function evidenceOf(heard: PjlJobReport, final: FinalState, sent: boolean): Evidence {
   const impressions = impressionsOf(heard);
   const reasons = heard.end?.reasons ?? [];

@@ -1,5 +1,5 @@
-// Writes commands in the Printer Job Language (HP, "Printer Job Language Technical Reference Manual"). Pure. Names given by users stand
-// between quotes, so a quote or a line end in one would start a command.
+// Writes commands in the Printer Job Language (HP, "Printer Job Language Technical Reference Manual"). Pure.
+// Names given by users are put between quotes, so a quote or a line end in one would start a command.
 import type { Ticket } from "../../../domain/document.ts";
 import type { PjlAbilities } from "./pjl-abilities.ts";
 import { paperOf } from "./pjl-paper.ts";
@@ -23,7 +23,10 @@ const commands = (...lines: readonly string[]): string => `${uel}@PJL\r\n${lines
 
 export type Category = "ID" | "CONFIG" | "VARIABLES" | "STATUS" | "PAGECOUNT";
 
-/** Answered in order. What comes before the echo may be left over from others (the manual, "ECHO"). */
+/**
+ * Builds INFO questions, which are answered in order, and an echo.
+ * What comes before the echo may be left over from others (the manual, "ECHO").
+ */
 export const question = (echo: string, ...about: readonly Category[]): string =>
   `${commands(...about.map((category) => `INFO ${category}`), `ECHO ${echo}`)}${uel}`;
 
@@ -32,10 +35,11 @@ const timedSeconds = 10;
 
 /** Every change of the device, of jobs and of pages is told unasked. */
 const listening = ["USTATUSOFF", "USTATUS DEVICE=ON", "USTATUS JOB=ON", "USTATUS PAGE=ON", `USTATUS TIMED=${timedSeconds}`] as const;
+/** The commands that make a printer report its status, jobs and pages unasked. */
 export const listen = (): string => `${commands(...listening)}${uel}`;
 
 export interface PjlJob {
-  /** Stands first in the job's name, and tells its messages from others'. */
+  /** Token that begins the job's name, and tells its messages from others'. */
   readonly token: string;
   readonly title: string;
   readonly user: string;
@@ -64,5 +68,7 @@ export function openJob({ token, title, user, ticket, format }: PjlJob, able: Pj
   return commands(...(told.filter((line) => typeof line === "string" && line !== "") as string[]));
 }
 
-/** After the document, and in place of the rest of one that is given up. `longer` by so many characters that say nothing. */
+/**
+ * The commands that end a job, after its document or in place of the rest of one that is given up. `longer` pads them by so many spaces.
+ */
 export const closeJob = (token: string, longer = 0): string => `${commands(`EOJ ${" ".repeat(longer)}NAME=${quoted(token)}`)}${uel}`;

@@ -1,9 +1,9 @@
 // Cleans texts from printers for stores, logs and screens, and texts from users for printers. Pure.
 
-/** On one line, without what cannot be seen or turns the direction of writing. */
+/** Puts a text on one line, without what cannot be seen or turns the direction of writing. */
 export const printable = (text: string): string => text.replace(/[\p{C}\p{Z}]+/gu, " ").trim();
 
-/** Cut to a number of UTF-8 octets between two characters. */
+/** Cuts a text to a number of UTF-8 octets, between two characters. */
 export function cut(text: string, octets: number): string {
   const bytes = new TextEncoder().encode(text);
   if (bytes.length <= octets) return text;
@@ -15,7 +15,7 @@ export function cut(text: string, octets: number): string {
 /** A sender's name without its Windows domain or its host: some Kyoceras stop, and their queue with them, at `SCHOOL\amelie`. */
 export const withoutDomain = (name: string): string => (/^(?:.*\\)?(.+?)(?:@.*)?$/su.exec(printable(name)) ?? [])[1] ?? "";
 
-/** In the letters that every printer takes; accents are left out, all else becomes a `_`. */
+/** Reduces a text to the letters that every printer takes; accents are left out, all else becomes a `_`. */
 export const inPlainLetters = (text: string): string =>
   text
     .normalize("NFKD")

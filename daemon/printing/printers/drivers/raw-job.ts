@@ -12,7 +12,7 @@ import type { RawConnection } from "./raw-wire.ts";
 
 const tickMs = 500;
 const [askMs, askAgainMs] = [2_000, 10_000];
-/** A printer that takes no byte for so long stands still. */
+/** Time after which a printer that takes no byte counts as stopped. */
 const notTakingMs = 10_000;
 /** A printer that talks says something every 10 s. Silent for so long after the document, it is asked over another connection. */
 const silentMs = 45_000;
@@ -27,7 +27,7 @@ const lingerMs = 90_000;
 
 export class RawJob {
   readonly #line: RawLine;
-  /** Stands in the job's name. */
+  /** Token in the job's name. */
   readonly token: string;
   readonly #progress: (progress: Progress) => void;
   /** The one the document goes by. */

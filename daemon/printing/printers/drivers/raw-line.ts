@@ -19,6 +19,7 @@ export type PjlAnswers = readonly PjlAnswer[] | undefined;
 /** Throws Fault printer-failed. */
 export type Connect = (signal: AbortSignal) => Promise<Connection>;
 
+/** Opens connections to one printer, and remembers its capabilities, its state and whether it answers. */
 export class RawLine {
   readonly #connect: Connect;
   readonly clock: Clock;

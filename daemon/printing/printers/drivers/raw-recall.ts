@@ -11,7 +11,7 @@ import type { RawLine } from "./raw-line.ts";
 /** Handle that finds the pages again after a restart: the printer's counter before them. */
 export const handleOf = (before: number | undefined): string => (before === undefined ? "uncounted" : `counter:${before}`);
 
-/** Time for which a printer is awaited that was lost again while it printed; then what is proven stands. */
+/** Time for which a printer is awaited that was lost again while it printed; then what is proven counts. */
 const lostAfterMs = 15 * 60_000;
 
 /** Counts the pages since the job began. The counter does not say whether they are all that will come. */

@@ -22,7 +22,7 @@ const mostHeardBytes = 16 * 1024 * 1024;
 
 const usualLingerMs = 5_000;
 
-/** Throws Fault printer-failed. */
+/** Connects to a printer by TCP, within a time limit and the guard's rules. Throws Fault printer-failed. */
 export async function openSocket({ host, port, guard, localPort }: Address, clock: Clock, signal: AbortSignal): Promise<Socket> {
   const socket = connect({
     host,
@@ -50,6 +50,7 @@ export async function openSocket({ host, port, guard, localPort }: Address, cloc
 /** A TCP socket, or what behaves as one. */
 export type Connection = Duplex & { resetAndDestroy(): unknown };
 
+/** An open connection to a printer, with the PJL answers that it sent and the times of its last activity. */
 export class RawConnection {
   readonly #socket: Connection;
   readonly #clock: Clock;

@@ -16,6 +16,7 @@ import { answerMs, everything, RawLine, type PjlAnswers } from "./raw-line.ts";
 import { type Address, openSocket, type RawConnection } from "./raw-wire.ts";
 import { asSaid } from "./uri-capabilities.ts";
 
+/** Creates the device for a socket: address. `said`: the capabilities in that address. */
 export function createRawPrinter(
   address: Address,
   { clock, said }: { readonly clock: Clock; readonly said?: URLSearchParams },

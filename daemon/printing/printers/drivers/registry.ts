@@ -51,7 +51,10 @@ export function addressFrom(box: BoxId, uri: string): string {
 const elsewhere = (): Promise<never> =>
   Promise.reject(new Fault("printer-failed", "the printer is connected to another box", { retry: "never", trouble: "printer-elsewhere" }));
 
-/** Names and numbers of hosts only: what stands in a URI is shown, logged and replicated, so a password has no place in it. */
+/**
+ * Checks an address on the network, names and numbers of hosts only: a URI is shown, logged and replicated, so a password has no place in
+ * it.
+ */
 const network = (uri: URL): string | undefined =>
   uri.hostname === ""
     ? "host"
@@ -61,7 +64,7 @@ const network = (uri: URL): string | undefined =>
         ? "query"
         : undefined;
 
-/** A queue's name stands in a line of words (RFC 1179 §2). */
+/** Checks an address with a queue, whose name is sent in a line of words (RFC 1179 §2). */
 const queue = (uri: URL): string | undefined => network(uri) ?? (/^\/[\w.~-]{1,100}$/.test(uri.pathname) ? undefined : "queue");
 
 /** A bare connection leads nowhere but to the port. */
@@ -82,7 +85,7 @@ const simulated = (uri: URL): string | undefined => directory(uri) ?? (isSimulat
 
 const usualPorts: Readonly<Record<string, number>> = { "ipp:": 631, "ipps:": 631, "socket:": 9100, "lpd:": 515 };
 
-/** On the network. IPv6 addresses stand in brackets in a URI only. */
+/** Host and port of a printer on the network, without the brackets that an IPv6 address has in a URI. */
 const addressOf = (uri: URL): Address => ({
   host: uri.hostname.replace(/^\[|\]$/g, ""),
   port: uri.port === "" ? (usualPorts[uri.protocol] ?? 0) : Number(uri.port),
@@ -139,7 +142,7 @@ export function openPrinter(uri: string, deps: DeviceDeps): PrinterDevice | Refu
     : { capabilities: elsewhere, status: elsewhere, print: elsewhere, recall: elsewhere };
 }
 
-/** A printer on the network has an SNMP agent at the same address. Only IPP tells why a printer stands still whatever its make. */
+/** Adds the SNMP agent that a printer on the network has at the same address. Only IPP tells why a printer stopped whatever its make. */
 function withAgent(device: PrinterDevice, { hostname: host, protocol }: URL, { clock, snmp, guard }: DeviceDeps): PrinterDevice {
   if (snmp === undefined || host === "") return device;
   return besideSnmp(device, { host, tellsState: /^ipps?:$/.test(protocol) }, { clock, ...snmp, ...(guard ? { guard } : {}) });

@@ -44,17 +44,19 @@ const mostSides = 24;
 const reasons: Readonly<Record<Trouble, string>> = { jam: "media-jam", empty: "media-empty", off: "connecting-to-device" };
 
 /**
- * `simulated:/directory?color=no&duplex=no&a3=no&black=8`: what such a printer cannot do, and how full its toner is in percent, stands in its
- * address.
+ * Scheme of simulated printers.
+ * The address says what one cannot do, and how full its toner is in percent: `simulated:/directory?color=no&duplex=no&a3=no&black=8`.
  */
 export const simulatedScheme = "simulated:";
 const abilities: readonly string[] = ["color", "duplex", "a3"];
 const toners = { black: ["#000000", 72], cyan: ["#00ffff", 58], magenta: ["#ff00ff", 64], yellow: ["#ffff00", 41] } as const;
+/** Says whether a query holds only toner levels from 0 to 100, and abilities set to yes or no. */
 export const isSimulatedQuery = (query: URLSearchParams): boolean =>
   [...query].every(([name, value]) =>
     name in toners ? /^(?:100|[1-9]?\d)$/.test(value) : abilities.includes(name) && (value === "no" || value === "yes"),
   );
 
+/** Creates the simulated printers of a box: one state for each directory, however often it is opened. */
 export function createSimulatedPrinters(clock: Clock): SimulatedPrinters {
   const played = new Map<string, PlayedPrinter>();
   return {

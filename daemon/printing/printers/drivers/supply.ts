@@ -19,7 +19,7 @@ export const namedColors: Readonly<Record<string, string>> = {
 
 export interface ReportedSupply {
   readonly name: string;
-  /** In percent, as the next two. */
+  /** Level in percent, as are `low` and `high`. */
   readonly level: number | undefined;
   readonly low: number | undefined;
   readonly high: number | undefined;
@@ -28,8 +28,8 @@ export interface ReportedSupply {
 }
 
 /**
- * A waste box is judged only by a printer that says from which level on it is full: some count what is in it, others the room that is left
- * (RFC 3805).
+ * Makes a supply of a printer's report. A waste box is judged only by a printer that says from which level on it is full: some count what
+ * is in it, others the room that is left (RFC 3805).
  */
 export function supplyOf({ name, level, low = lowPercent, high, colors, waste }: ReportedSupply): Supply {
   const percent = level !== undefined && level >= 0 && level <= 100 ? level : undefined;

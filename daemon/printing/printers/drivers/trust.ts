@@ -15,7 +15,7 @@ export interface CertificateTrust {
 /** More printers than a box may ever know: addresses typed wrong are remembered too. */
 const mostKnown = 10_000;
 
-/** One JSON file, host:port → fingerprint, replaced as a whole. */
+/** Opens the trusted certificates of printers: one JSON file, host:port → fingerprint, replaced as a whole. */
 export async function openTrust(file: string): Promise<CertificateTrust> {
   const known = await read(file);
   let last: Promise<void> = Promise.resolve();

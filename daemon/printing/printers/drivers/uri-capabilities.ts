@@ -3,11 +3,13 @@
 import type { Capabilities } from "../../../domain/printing.ts";
 import { languageOf } from "./pjl-abilities.ts";
 
+/** Says whether a query holds only a known language in `takes`, `color=no` or `duplex=no`. */
 export const isSaid = (query: URLSearchParams): boolean =>
   [...query].every(([name, value]) =>
     name === "takes" ? languageOf(value) !== undefined : /^(?:color|duplex)$/.test(name) && value === "no",
   );
 
+/** Applies the query of a printer's address to the capabilities that are believed without it. */
 export function asSaid(believed: Capabilities, query: URLSearchParams | undefined): Capabilities {
   const format = languageOf(query?.get("takes") ?? "");
   return {

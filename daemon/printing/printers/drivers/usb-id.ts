@@ -16,6 +16,7 @@ const keys = [
   ["CMD", "COMMAND SET"],
 ] as const;
 
+/** Reads the model, with its make, and the command sets from a device id. */
 export function readDeviceId(text: string): DeviceId {
   const told = new Map<string, string>();
   for (const part of text.slice(0, 4096).split(";")) {

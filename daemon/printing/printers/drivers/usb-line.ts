@@ -14,7 +14,7 @@ const mostReadBytes = 8 * 1024;
 
 const codeOf = (error: unknown): string | undefined => (error as NodeJS.ErrnoException).code;
 
-/** Throws Fault printer-failed. */
+/** Opens a character device for reading and writing, within a time limit. Throws Fault printer-failed. */
 export async function openDevice(file: string, clock: Clock, signal: AbortSignal): Promise<DeviceLine> {
   const either = AbortSignal.any([signal, clock.timeout(connectMs)]);
   for (;;) {
@@ -32,6 +32,7 @@ export async function openDevice(file: string, clock: Clock, signal: AbortSignal
   }
 }
 
+/** A duplex stream over a character device, which it polls. */
 export class DeviceLine extends Duplex {
   readonly #handle: FileHandle;
   readonly #clock: Clock;

@@ -16,12 +16,14 @@ export interface UsbPlaces {
 }
 const linux: UsbPlaces = { devices: "/dev/usb", classes: "/sys/class/usbmisc" };
 
-/** In an address always as on Linux. */
+/** Path of a USB printer in an address, always as on Linux. */
 const pathname = /^\/dev\/usb\/(lp\d{1,3})$/;
+/** Says whether a path has the form `/dev/usb/lp0`. */
 export const isUsbPath = (text: string): boolean => pathname.test(text);
 
 /** Numbers change hands when a box starts, and each box has its own: a printer with a serial number is known by that, wherever it is plugged in. */
 const query = /^\?serial=([\w.-]{1,64})$/;
+/** Says whether a query is empty or names only a serial number. */
 export const isUsbQuery = (text: string): boolean => text === "" || query.test(text);
 
 /** The kernel asked when it was plugged in and remembers the answer, so nothing waits here. undefined: nothing is there, or it told nothing. */
@@ -65,6 +67,7 @@ export function isHostBased(uri: string, places = linux): boolean {
   return id !== undefined && needsDriver(id);
 }
 
+/** Creates the device for a usb: address. It looks for the printer at each connection, and fails for one that needs its maker's driver. */
 export function createUsbPrinter(at: URL, { clock, usb = linux }: { readonly clock: Clock; readonly usb?: UsbPlaces }): PrinterDevice {
   let known: string | undefined;
   const line: RawLine = new RawLine(

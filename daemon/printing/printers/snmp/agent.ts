@@ -9,7 +9,7 @@ import type { SnmpUser } from "./user.ts";
 
 /** Time limit for the state: the caller waits for the driver, and for this no longer than that. */
 const conditionMs = 2_500;
-/** Time limit for the count, while a user stands at the printer and waits for their first page. */
+/** Time limit for the count, while a user waits at the printer for their first page. */
 const countMs = 500;
 /** Most printers without SNMP never get it; one that was asleep has its toner shown within the five minutes promised. */
 const silentForMs = 3 * 60_000;
@@ -21,6 +21,7 @@ export interface AgentDeps extends SnmpDeps {
   readonly isOwnUser?: true;
 }
 
+/** The SNMP agent at one host, asked as a user of version 3 or by the community. */
 export class Agent {
   readonly #host: string;
   readonly #clock: Clock;

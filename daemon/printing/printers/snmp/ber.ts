@@ -11,6 +11,7 @@ const opaque: ReadonlySet<number> = new Set([0x40, 0x44]);
 /** noSuchObject, noSuchInstance, endOfMibView. */
 const exceptions: ReadonlySet<number> = new Set([0x80, 0x81, 0x82]);
 
+/** Encodes one element: its tag, its length, and the parts as its body. */
 export function wrap(tag: number, ...parts: readonly (Uint8Array | readonly number[])[]): number[] {
   const body = parts.flatMap((part) => [...part]);
   const { length } = body;
@@ -25,8 +26,10 @@ export function integer(value: number): number[] {
   return wrap(tags.integer, body);
 }
 
+/** Encodes an OCTET STRING. */
 export const octets = (bytes: Uint8Array | readonly number[]): number[] => wrap(tags.octets, bytes);
 
+/** Encodes an OBJECT IDENTIFIER from its dotted form. */
 export function encodeOid(oid: string): number[] {
   const [first = 0, second = 0, ...others] = oid.split(".").map(Number);
   const arcs = [first * 40 + second, ...others].flatMap((arc) => {
@@ -37,7 +40,7 @@ export function encodeOid(oid: string): number[] {
   return wrap(tags.oid, arcs);
 }
 
-/** undefined: these bytes are something else. */
+/** Runs `read` over BER bytes; undefined: they are malformed. */
 export function readStrictly<T>(bytes: Uint8Array, read: (reader: Reader) => T): T | undefined {
   try {
     return read(new Reader(bytes));
@@ -52,6 +55,7 @@ class Malformed extends Error {}
 /** RFC 2578 §3.5: an object identifier has at most 128 arcs. */
 const mostArcs = 128;
 
+/** Reads BER elements one after the other; throws where a tag or a length is wrong. */
 export class Reader {
   readonly #bytes: Uint8Array;
   #at = 0;

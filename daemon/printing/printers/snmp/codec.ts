@@ -31,12 +31,13 @@ export function encodeGetNext(version: Version, community: string, requestId: nu
   return Uint8Array.from(wrap(tags.sequence, integer(version), name, getNextPdu(requestId, oids)));
 }
 
+/** Encodes the PDU of a GetNext request for these OIDs. */
 export function getNextPdu(requestId: number, oids: readonly string[]): number[] {
   const bindings = oids.map((oid) => wrap(tags.sequence, encodeOid(oid), [tags.nothing, 0]));
   return wrap(getNext, integer(requestId), integer(0), integer(0), wrap(tags.sequence, ...bindings));
 }
 
-/** undefined: this is no answer to a question. */
+/** Decodes a response of v1 or v2c; undefined: this is no answer to a question. */
 export const decodeAnswer = (bytes: Uint8Array): Answer | undefined =>
   readStrictly(bytes, (reader) => {
     const message = reader.inside(tags.sequence);
@@ -45,6 +46,7 @@ export const decodeAnswer = (bytes: Uint8Array): Answer | undefined =>
     return readPdu(message, pdus.response);
   });
 
+/** Reads a PDU with this tag: its request id, its error status and its bindings. */
 export function readPdu(message: Reader, tag: number): Answer {
   const pdu = message.inside(tag);
   const [requestId, error] = [pdu.number(tags.integer), pdu.number(tags.integer)];

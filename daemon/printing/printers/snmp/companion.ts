@@ -13,6 +13,7 @@ export interface SnmpCompanion {
   readonly tellsState: boolean;
 }
 
+/** Wraps a device, so that SNMP completes its status and counts the pages that it does not. */
 export function besideSnmp(device: PrinterDevice, { host, tellsState }: SnmpCompanion, deps: AgentDeps): PrinterDevice {
   const pages = new Pages(device, new Agent(host, deps), deps);
   const completed = async (told: PrinterStatus, signal: AbortSignal): Promise<PrinterStatus> => {
@@ -53,7 +54,7 @@ class Pages {
   #printing = 0;
   /** The driver heard a number of its own last time. */
   #driverCounts = false;
-  /** Count that did not move through a whole job of ours; while it stands there, no job waits for it again. */
+  /** Count that did not move through a whole job of ours; while it stays there, no job waits for it again. */
   #stuckAt: number | undefined;
 
   constructor(device: PrinterDevice, agent: Agent, deps: AgentDeps) {
@@ -90,7 +91,7 @@ class Pages {
     }
   }
 
-  /** undefined also where it would prove nothing: it stands still, or others print there, too. */
+  /** Reads the life count before a job; undefined also where it would prove nothing: it is stuck, or others print there, too. */
   async #before(signal: AbortSignal): Promise<LifeCount | undefined> {
     const count = this.#driverCounts ? undefined : await this.agent.count(signal);
     if (count === undefined) return undefined;

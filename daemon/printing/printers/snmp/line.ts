@@ -21,7 +21,7 @@ export interface SnmpDeps {
   readonly random: Random;
   readonly access: SnmpAccess;
   readonly guard?: Guard;
-  /** With this one agent, by version 3; absent: by the community. */
+  /** Session of version 3 with this one agent; absent: it is asked by the community. */
   readonly session?: SnmpSession;
 }
 
@@ -34,6 +34,7 @@ const mostTries = 6;
 /** Limit of questions: enough for any agent in the LAN, and an end for an endless table. */
 const mostQuestions = 200;
 
+/** A UDP socket to one agent, for the questions of one act. */
 export class SnmpLine {
   readonly #deps: SnmpDeps;
   readonly #socket: Socket;
@@ -69,7 +70,7 @@ export class SnmpLine {
     }
   }
 
-  /** The first `most` rows of columns that stand side by side, also where some are empty. */
+  /** Reads the first `most` rows of the columns of one table, also where some are empty. */
   async rows(columns: readonly string[], most: number): Promise<Rows> {
     const rows = new Map<string, Value[]>();
     let open = columns.map((column, place) => ({ column, place, at: column }));
@@ -130,7 +131,7 @@ export class SnmpLine {
     return (await this.#exchange(session.question(id, []), (bytes) => session.hear(bytes, id), wantsUserMs)) === "again";
   }
 
-  /** By version 3, where an agent first says who it is and what time it has. */
+  /** Asks by version 3, where an agent first says who it is and what time it has. */
   async #askSecurely(session: SnmpSession, oids: readonly string[]): Promise<Answer> {
     for (let tries = 0, silences = 0; tries < mostTries && silences < waitsMs.length; tries++) {
       const id = this.#newId();

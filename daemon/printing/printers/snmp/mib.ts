@@ -60,7 +60,9 @@ const down = 5;
 /** hrPrinterStatus. */
 const [printing, warmingUp] = [4, 5];
 
-/** undefined: none of its devices is a printer. Where there are several, the first is what people see. */
+/**
+ * Reads a printer's state from the rows of its devices; undefined: none is a printer. Where there are several, the first is what users see.
+ */
 export function readState(rows: Rows): PrinterState | undefined {
   const row = [...rows.values()].find(([, , status, error]) => status !== undefined || error !== undefined);
   if (row === undefined) return undefined;
@@ -74,6 +76,7 @@ export function readState(rows: Rows): PrinterState | undefined {
 /** prtMarkerSuppliesClass: a receptacle that is filled. */
 const filled = 4;
 
+/** Reads supplies from the rows of the supplies' table, with their colours from those of the colorants' table. */
 export function readSupplies(rows: Rows, colors: Rows): Supply[] {
   return [...rows].flatMap(([index, [colorant, kind, description, most, level]]): Supply[] => {
     if (typeof level !== "number") return [];
@@ -93,7 +96,7 @@ export function readSupplies(rows: Rows, colors: Rows): Supply[] {
   });
 }
 
-/** In percent; below 0 as it was told, for those are words. */
+/** A level in percent; one below 0 is a code, and stays as it is. */
 function shareOf(level: number, most: Value): number | undefined {
   if (level < 0) return level;
   return typeof most === "number" && most > 0 ? Math.min(100, Math.round((level * 100) / most)) : undefined;

@@ -35,7 +35,7 @@ const mostPrinters = 64;
 const mostUsers = 3;
 const userMs = 2_000;
 
-/** `users`: as whom those are asked that speak version 3 alone. */
+/** Lists the printers that answer SNMP on these interfaces. `users`: as whom those are asked that speak version 3 alone. */
 export async function askAround(
   deps: SnmpDeps,
   users: readonly SnmpUser[],
@@ -112,7 +112,7 @@ const addressesOn = (interfaces: readonly NetworkInterfaceInfo[]): string[] => [
   ...new Set(interfaces.flatMap((own) => (own.internal ? [own.address] : addressesAround(own)))),
 ];
 
-/** The others among the 256 around it that lie in its network, and the network as a whole. */
+/** Lists the others among the 256 addresses around this one that lie in its network, and the network as a whole. */
 export function addressesAround({ address, netmask }: Pick<NetworkInterfaceInfo, "address" | "netmask">): string[] {
   const [own, mask] = [numberOf(address), numberOf(netmask)];
   const whole = (own | ~mask) >>> 0;

@@ -11,7 +11,7 @@ export interface Packet {
   readonly time: number;
   readonly digest: Uint8Array;
   readonly salt: Uint8Array;
-  /** Engine, context and PDU; encrypted, the octets that stand for them. */
+  /** Engine, context and PDU; where they are encrypted, their cipher text. */
   readonly data: Uint8Array;
 }
 
@@ -22,6 +22,7 @@ const [signed, encrypted, reportable] = [1, 2, 4];
 /** Largest packet of a socket. */
 const mostOctets = 65_507;
 
+/** Encodes a packet with the digest and the data that it is given: it neither signs nor encrypts. */
 export function encodePacket(packet: Packet & { readonly user: string }): Uint8Array {
   const { id, isSigned, isEncrypted, engine, boots, time, user, digest, salt, data } = packet;
   const flags = reportable | (isSigned ? signed : 0) | (isEncrypted ? encrypted : 0);
@@ -31,7 +32,7 @@ export function encodePacket(packet: Packet & { readonly user: string }): Uint8A
   return Uint8Array.from(wrap(tags.sequence, integer(version), header, octets(security), isEncrypted ? octets(data) : data));
 }
 
-/** undefined: this is something else. What is in it lies in these very bytes. */
+/** Decodes a packet; undefined: this is something else. Its fields are views of these very bytes. */
 export const decodePacket = (bytes: Uint8Array): Packet | undefined =>
   readStrictly(bytes, (reader) => {
     const message = reader.inside(tags.sequence);

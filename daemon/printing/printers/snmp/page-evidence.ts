@@ -1,4 +1,4 @@
-// Counts a job's pages by the printer's life count, where its driver has no number: the count before, and the count once it stands still.
+// Counts a job's pages by the printer's life count, where its driver has no number: the count before, and the count once it stops moving.
 import type { Evidence, ExpectedPages } from "../../../domain/evidence.ts";
 import type { LifeCount } from "../../../domain/printing.ts";
 import type { Clock } from "../../../runtime/clock.ts";
@@ -27,7 +27,7 @@ export function wholeJob(
 
 interface Pages {
   readonly pages: number;
-  /** The count stands still and the printer rests, or all are out. */
+  /** The count no longer moves and the printer rests, or all pages are out. */
   readonly over: boolean;
 }
 

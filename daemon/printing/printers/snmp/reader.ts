@@ -20,10 +20,11 @@ const mostColorants = 16;
 const mostAlerts = 16;
 const mostMarkers = 4;
 
+/** Reads the life count from the table of markers. */
 export const readCounters = async (line: SnmpLine): Promise<LifeCount | undefined> =>
   readLifeCount(await line.rows(columns.counters, mostMarkers));
 
-/** The same with its colours, where its maker is known to count them. */
+/** Reads the life count, with its colours where the printer's maker is known to count them. */
 export async function readMeter(line: SnmpLine): Promise<LifeCount | undefined> {
   const count = await readCounters(line);
   const [maker] = count ? [...(await line.rows(columns.maker, 1)).values()].flat() : [];
@@ -34,6 +35,7 @@ export async function readMeter(line: SnmpLine): Promise<LifeCount | undefined> 
   return Number.isSafeInteger(color) && color <= count.count ? { ...count, color } : count;
 }
 
+/** Reads a printer's state with its life count, where it has one. */
 export async function readMoment(line: SnmpLine): Promise<SnmpMoment | undefined> {
   const state = readState(await line.rows(columns.state, mostDevices));
   if (state === undefined) return undefined;
@@ -41,6 +43,7 @@ export async function readMoment(line: SnmpLine): Promise<SnmpMoment | undefined
   return count === undefined ? state : { ...state, count };
 }
 
+/** Reads all that a printer's status shows: state, alerts, supplies and count. */
 export async function readCondition(line: SnmpLine): Promise<SnmpCondition | undefined> {
   const moment = await readMoment(line);
   if (moment === undefined) return undefined;

@@ -35,6 +35,7 @@ const troubles: Readonly<Record<string, PrinterTrouble>> = {
 const none = new Uint8Array();
 const nobody = { user: "", boots: 0, time: 0, digest: none, salt: none, isSigned: false, isEncrypted: false };
 
+/** One user's session with one agent: makes the packets of questions and checks those of answers. */
 export class SnmpSession {
   readonly #user: SnmpUser;
   readonly #clock: Clock;

@@ -35,6 +35,7 @@ const hashes = {
   md5: { hash: "md5", sent: 12 },
 } as const satisfies Readonly<Record<SnmpAuthentication, { hash: string; sent: number }>>;
 
+/** Derives a user's keys from the passwords; an empty one means no signature, or no encryption. */
 export function snmpUser({ user: name, authentication: by, password, encryption }: SnmpPasswords): SnmpUser {
   if (password === "") return { name };
   const signs = { by, key: keyOf(by, password) };
@@ -57,13 +58,14 @@ export function keysAt({ signs, encrypts }: SnmpUser, engine: Uint8Array): Keys 
 const digestOf = (bytes: Uint8Array, { by, key }: SigningKey): Uint8Array =>
   createHmac(hashes[by].hash, key).update(bytes).digest().subarray(0, hashes[by].sent);
 
-/** The digest is of the whole packet, with zeros in its own place. */
+/** Encodes a packet and signs it, where there is a key. The digest is of the whole packet, with zeros in its own place. */
 export function sign(packet: Omit<Parameters<typeof encodePacket>[0], "digest">, key: SigningKey | undefined): Uint8Array {
   const digest = new Uint8Array(key ? hashes[key.by].sent : 0);
   const bytes = encodePacket({ ...packet, digest });
   return key ? encodePacket({ ...packet, digest: digestOf(bytes, key) }) : bytes;
 }
 
+/** Says whether a packet's digest was made with this key, compared in constant time. The packet must be decoded from `bytes`. */
 export function isSignedBy(bytes: Uint8Array, { digest }: Packet, key: SigningKey): boolean {
   if (digest.length !== hashes[key.by].sent) return false;
   const at = digest.byteOffset - bytes.byteOffset;
@@ -84,9 +86,11 @@ function vector({ boots, time, salt }: Moment): Uint8Array {
   return whole;
 }
 
+/** Encrypts the data of a packet with AES (RFC 3826). */
 export const encrypt = (plain: Uint8Array, key: Uint8Array, moment: Moment): Uint8Array =>
   createCipheriv(cipher, key, vector(moment)).update(plain);
 
+/** Decrypts the data of a packet, by the boots, time and salt in it. */
 export const decrypt = (packet: Packet, key: Uint8Array): Uint8Array => createDecipheriv(cipher, key, vector(packet)).update(packet.data);
 
 /** User as a printer's record keeps it: the keys are sealed, and no backup, log or page shows them. */
@@ -96,7 +100,7 @@ export function readerOf({ name: user, signs, encrypts }: SnmpUser, seal: (text:
   return { user, authentication: signs.by, ...(encrypts ? { encrypts: true } : {}), keys };
 }
 
-/** undefined: its keys were sealed at another site. */
+/** Opens the sealed keys of a stored SNMP user; undefined: they were sealed at another site. */
 export function userOf(
   { user: name, authentication: by, keys }: SnmpReader,
   open: (sealed: string) => string | undefined,
