@@ -18,13 +18,13 @@ type Plain<T extends number> = T extends 0x21 | 0x23
               ? string
               : Uint8Array;
 
-/** `attribute("copies", tags.integer, 2)`. At least one value. */
+/** Builds an attribute of any tag, with at least one value: `attribute("copies", tags.integer, 2)`. */
 export const attribute = <T extends number>(name: string, tag: T, ...values: readonly [Plain<T>, ...Plain<T>[]]): Attribute => ({
   name,
   values: values.map((value) => ({ tag, value }) as Value),
 });
 
-/** The same for values that are there already; undefined when there are none, since an attribute is never empty. */
+/** Builds an attribute from a list of values; undefined when there are none, since an attribute is never empty. */
 export const setOf = <T extends number>(name: string, tag: T, values: readonly Plain<T>[]): Attribute | undefined =>
   values.length === 0 ? undefined : { name, values: values.map((value) => ({ tag, value }) as Value) };
 
@@ -34,18 +34,28 @@ export const outOfBand = (name: string, tag: 0x10 | 0x12 | 0x13 | 0x15 | 0x17): 
   values: [{ tag, value: new Uint8Array(0) }],
 });
 
+/** Builds an attribute of syntax `integer`. */
 export const integer = (name: string, ...values: readonly [number, ...number[]]): Attribute => attribute(name, tags.integer, ...values);
+/** Builds an attribute of syntax `enum`. */
 export const enumeration = (name: string, ...values: readonly [number, ...number[]]): Attribute => attribute(name, tags.enum, ...values);
+/** Builds an attribute of syntax `boolean`. */
 export const boolean = (name: string, value: boolean): Attribute => attribute(name, tags.boolean, value);
+/** Builds an attribute of syntax `keyword`. */
 export const keyword = (name: string, ...values: readonly [string, ...string[]]): Attribute => attribute(name, tags.keyword, ...values);
+/** Builds an attribute of syntax `text`, without a language. */
 export const text = (name: string, value: string): Attribute => attribute(name, tags.text, value);
+/** Builds an attribute of syntax `name`, without a language. */
 export const nameValue = (name: string, value: string): Attribute => attribute(name, tags.name, value);
+/** Builds an attribute of syntax `uri`. */
 export const uri = (name: string, ...values: readonly [string, ...string[]]): Attribute => attribute(name, tags.uri, ...values);
+/** Builds an attribute of syntax `mimeMediaType`. */
 export const mime = (name: string, ...values: readonly [string, ...string[]]): Attribute => attribute(name, tags.mimeMediaType, ...values);
+/** Builds an attribute of syntax `rangeOfInteger`; both ends are included. */
 export const range = (name: string, from: number, to: number): Attribute => attribute(name, tags.rangeOfInteger, { from, to });
+/** Builds an attribute of syntax `collection`; each value is a list of members. */
 export const collection = (name: string, ...values: readonly [readonly Attribute[], ...(readonly Attribute[])[]]): Attribute =>
   attribute(name, tags.begCollection, ...values);
-/** RFC 2579 DateAndTime in UTC, from ms since 1970. */
+/** Builds an attribute of syntax `dateTime` (RFC 2579 DateAndTime) in UTC, from ms since 1970. */
 export const dateTime = (name: string, at: number): Attribute => attribute(name, tags.dateTime, dateBytes(at));
 
 /** Civil date from days since 1970 by integer arithmetic (proleptic Gregorian, eras of 400 years from 1 March): no Date object needed. */
@@ -72,12 +82,15 @@ export const languageOf = (language: string): readonly Attribute[] => [
   attribute("attributes-natural-language", tags.naturalLanguage, language),
 ];
 
+/** Builds a group of attributes; undefined ones are left out. */
 export const group = (tag: number, attributes: readonly (Attribute | undefined)[]): Group => ({
   tag,
   attributes: attributes.filter((each) => each !== undefined),
 });
 
+/** The first group of a message with this tag. */
 export const groupOf = (message: Message, tag: number): Group | undefined => message.groups.find((each) => each.tag === tag);
+/** All groups of a message with this tag, in their order. */
 export const groupsOf = (message: Message, tag: number): readonly Group[] => message.groups.filter((each) => each.tag === tag);
 
 type Attributes = Group | readonly Attribute[] | undefined;
@@ -85,24 +98,30 @@ const listOf = (from: Attributes): readonly Attribute[] => (from === undefined ?
 
 /** The attribute of that name, from a group or from a collection's members. */
 export const find = (from: Attributes, name: string): Attribute | undefined => listOf(from).find((each) => each.name === name);
+/** The first value of the attribute with this name, with its tag. */
 export const firstOf = (from: Attributes, name: string): Value | undefined => find(from, name)?.values[0];
 
 /** Every value of an attribute that is text of some kind, as plain strings; values of other kinds are passed over. */
 export const textsOf = (from: Attributes, name: string): readonly string[] =>
   (find(from, name)?.values ?? []).map(plainText).filter((each) => each !== undefined);
+/** The first text of the attribute with this name. */
 export const textOf = (from: Attributes, name: string): string | undefined => textsOf(from, name)[0];
 
-/** Integers and enums. */
+/** The integers and enums among the values of the attribute with this name. */
 export const numbersOf = (from: Attributes, name: string): readonly number[] =>
   (find(from, name)?.values ?? []).map((each) => each.value).filter((each) => typeof each === "number");
+/** The first number of the attribute with this name. */
 export const numberOf = (from: Attributes, name: string): number | undefined => numbersOf(from, name)[0];
 
+/** The first value of the attribute with this name; undefined where it is no boolean. */
 export const booleanOf = (from: Attributes, name: string): boolean | undefined => {
   const value = firstOf(from, name)?.value;
   return typeof value === "boolean" ? value : undefined;
 };
+/** The ranges among the values of the attribute with this name. */
 export const rangesOf = (from: Attributes, name: string): readonly Range[] =>
   (find(from, name)?.values ?? []).filter((each) => each.tag === tags.rangeOfInteger).map((each) => each.value as Range);
+/** The collections among the values of the attribute with this name, each as its members. */
 export const collectionsOf = (from: Attributes, name: string): readonly (readonly Attribute[])[] =>
   (find(from, name)?.values ?? []).filter((each) => each.tag === tags.begCollection).map((each) => each.value as readonly Attribute[]);
 

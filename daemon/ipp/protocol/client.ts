@@ -19,10 +19,10 @@ export interface IppCall {
   readonly guard?: { at(port: number): BlockList };
   /** Follows the message; pulled only once the printer is willing. Always closed. */
   readonly document?: AsyncIterable<Uint8Array>;
-  /** Told each time the network took more of the document. */
+  /** Called each time the network took more of the document. */
   readonly taken?: (bytes: number) => void;
   readonly maxAnswerBytes?: number;
-  /** From the last byte of the request to the end of the answer's attributes. */
+  /** Time limit from the last byte of the request to the end of the answer's attributes. */
   readonly answerTimeoutMs?: number;
 }
 
@@ -35,7 +35,10 @@ const usualAnswerBytes = 1024 * 1024;
 /** RFC 9110 §10.1.1: do not wait for 100 Continue for ever; CUPS waits 1 s too. */
 const continueWaitMs = 1_000;
 
-/** Throws Fault printer-failed for anything but a readable answer to this very request; the answer's status is the caller's to judge. */
+/**
+ * Sends a request, with its document if there is one, and reads the answer.
+ * Throws Fault printer-failed for anything but a readable answer to this very request; the answer's status is the caller's to judge.
+ */
 export async function ippCall(uri: string, message: Message, call: IppCall): Promise<Message> {
   let target = targetOf(uri);
   let expect = call.document !== undefined;
@@ -48,7 +51,7 @@ export async function ippCall(uri: string, message: Message, call: IppCall): Pro
       return document.next();
     });
   try {
-    // At most two second tries, each for its own reason, and never once a byte of the document was taken.
+    // Tries again at most twice, each time for its own reason, and never once a byte of the document was taken.
     for (;;) {
       const answer = await exchange(target, message, call, expect, next);
       if (answer.kind === "message") return answer.message;
@@ -133,7 +136,7 @@ async function exchange(target: Target, message: Message, call: IppCall, expect:
         const late = silent("the printer did not answer in time");
         stops.push(call.clock.after(call.answerTimeoutMs ?? usualAnswerTimeoutMs, () => fail(late)));
       };
-      // The time of a document is limited by the part that watches the printer meanwhile; its end starts the limit.
+      // The time of a document is limited by the part that watches the printer while it is sent; its end starts the limit.
       if (next === undefined) limit();
       let sending: Promise<void> | undefined;
       const send = (): void => {

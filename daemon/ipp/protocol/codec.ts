@@ -39,7 +39,7 @@ export interface DecodedMessage {
   readonly rest: Uint8Array;
 }
 
-/** A whole message. Throws BadMessage also when it ends early. */
+/** Decodes a whole message. Throws BadMessage also when it ends early. */
 export function decode(bytes: Uint8Array, most: number = Number.POSITIVE_INFINITY): DecodedMessage {
   const reader = new MessageReader(most);
   const decoded = reader.push(bytes);

@@ -119,5 +119,5 @@ export const documentStates = { pending: 3, processing: 5, canceled: 7, aborted:
 /** printer-state (RFC 8011 §5.4.11). */
 export const printerStates = { idle: 3, processing: 4, stopped: 5 } as const;
 
-/** Every answer below this is a success (RFC 8011 appendix B.1). */
+/** Says whether a status is a success: every one below 0x0100 is (RFC 8011 appendix B.1). */
 export const isSuccess = (status: number): boolean => status < 0x0100;

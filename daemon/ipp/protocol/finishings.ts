@@ -6,7 +6,7 @@ import { type Capabilities, finishersFor } from "../../domain/printing.ts";
 const none = 3;
 const anywhere = { staple: 4, punch: 5 } as const;
 
-/** A staple, or several, in a certain corner or along a certain edge. */
+/** Says whether a finishing's number means a staple, or several, in a certain corner or along a certain edge. */
 export const isPlace = (number: number): boolean => number >= 20 && number <= 31;
 
 /** Numbers for a finishing, as this printer numbers them. */
@@ -31,12 +31,13 @@ export function finishingOf(numbers: readonly number[]): Finishing | undefined {
 const templates = { none, ...anywhere } as const;
 export type FinishingTemplate = keyof typeof templates;
 
+/** Lists the `finishing-template` keywords of a finishing; `none` where there is no finishing. */
 export const templatesOf = (finishing?: Finishing): readonly [FinishingTemplate, ...FinishingTemplate[]] => {
   const [first = "none", ...more] = finishersFor[finishing ?? "none"];
   return [first, ...more];
 };
 
-/** undefined: one of them is another template. */
+/** Finds the finishing that these `finishing-template` keywords mean; undefined: one of them is another template. */
 export function finishingByTemplates(asked: readonly (string | undefined)[]): Finishing | undefined {
   const known = asked.filter((each): each is FinishingTemplate => each !== undefined && Object.hasOwn(templates, each));
   return known.length === asked.length ? finishingOf(known.map((each) => templates[each])) : undefined;

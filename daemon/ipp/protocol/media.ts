@@ -16,7 +16,7 @@ const mostMedia = 64;
 
 const named = /^(?:iso|jis|jpn|prc|om|na|oe|roc)_[a-z0-9][a-z0-9.-]{0,60}_(\d{1,4}(?:\.\d{1,3})?)x(\d{1,4}(?:\.\d{1,3})?)(mm|in)$/;
 
-/** Custom sizes and rolls are no names here: they could be neither loaded nor priced. */
+/** Reads a paper's size from its name. Custom sizes and rolls are no names here: they could be neither loaded nor priced. */
 export function parseMedia(name: string): Media | undefined {
   const match = named.exec(name);
   if (!match) return undefined;
@@ -33,7 +33,10 @@ export function unionOfMedia(lists: readonly (readonly string[])[]): readonly Me
     .slice(0, mostMedia);
 }
 
-/** By its own name, or as people write it behind `lp -o media=`: A3, letter; or iso-a3, as IPP 1.1 called it. Unheard, the job would come out on A4. */
+/**
+ * Finds a paper by its own name, or as users write it behind `lp -o media=`: A3, letter; or iso-a3, as IPP 1.1 called it.
+ * Without these short names the job would come out on A4.
+ */
 export function mediaByName(supported: readonly Media[], name: string): Media | undefined {
   const short = name.toLowerCase().replace(/^(?:iso|jis|na)-/, "");
   return supported.find((each) => each.name === name) ?? supported.find((each) => each.name.split("_")[1] === short);
@@ -42,6 +45,7 @@ export function mediaByName(supported: readonly Media[], name: string): Media | 
 /** Clients round inches and points differently. */
 const toleranceHundredths = 60;
 
+/** Finds the paper of this width and height, in hundredths of a millimetre, within a tolerance. */
 export const mediaBySize = (supported: readonly Media[], width: number, height: number): Media | undefined =>
   supported.find((each) => Math.abs(each.width - width) <= toleranceHundredths && Math.abs(each.height - height) <= toleranceHundredths);
 
@@ -50,12 +54,13 @@ export const margin = 423;
 export const mediaSource = "auto";
 export const mediaType = "stationery";
 
+/** Builds the members of a `media-size` collection. */
 export const mediaSize = (media: Media): readonly Attribute[] => [
   integer("x-dimension", media.width),
   integer("y-dimension", media.height),
 ];
 
-/** media-col (PWG 5100.7 §6.3). */
+/** Builds the members of a `media-col` collection (PWG 5100.7 §6.3). */
 export const mediaCol = (media: Media): readonly Attribute[] => [
   collection("media-size", mediaSize(media)),
   attribute("media-size-name", tags.keyword, media.name),

@@ -53,6 +53,7 @@ const largestPaper = (media: QueueOffer["media"]): string =>
 /** No device sends these to a printer: people do, to their page. */
 const unsent: ReadonlySet<string> = new Set([...officeFormats, "application/octet-stream"]);
 
+/** Builds a queue's DNS-SD announcement, with its TXT record, for one listener. */
 export function advertised(offer: QueueOffer, identity: string, { type, port }: Endpoint, web: string | undefined): AdvertisedQueue {
   const { queue, makeModel, formats, color, duplex, media } = offer;
   const uuid = identityOf(identity, queue.name);
@@ -83,8 +84,8 @@ export function advertised(offer: QueueOffer, identity: string, { type, port }: 
 }
 
 /**
- * The same for networks that multicast does not reach: lines of a zone file (RFC 1035 §5.1), to be pasted into the zone that their clients
- * search. `host`: the box's name in DNS.
+ * Announces queues to networks that multicast does not reach, as lines of a zone file (RFC 1035 §5.1), to be pasted into the zone that
+ * their clients search. `host`: the box's name in DNS.
  */
 export function zoneLines(all: readonly AdvertisedQueue[], host: string): string {
   if (all.length === 0) return "";

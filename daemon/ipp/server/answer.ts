@@ -30,23 +30,26 @@ export class DocumentTrouble extends Error {
   }
 }
 
+/** An answer with a status and a sentence in English for `status-message`. */
 export const say = (status: number, sentence: string): Answer => ({ status, sentence });
 
+/** A successful answer with these groups. */
 export const ok = (...groups: readonly Group[]): Answer => ({ status: statuses.ok, groups });
 
-/** Refused, naming the attributes that were the reason (RFC 8011 §4.1.7). */
+/** An answer that refuses, naming the attributes that were the reason (RFC 8011 §4.1.7). */
 export const unsupported = (status: number, attributes: readonly Attribute[], sentence: string): Answer => ({
   status,
   sentence,
   groups: [group(tags.unsupported, attributes)],
 });
 
-/** The same for one operation attribute, as the client wrote it; absent, it is only the sentence. */
+/** An answer that refuses one operation attribute, named as the client wrote it; absent, it is only the sentence. */
 export function unsupportedOf(status: number, operation: Group, name: string, sentence: string): Answer {
   const attribute = find(operation, name);
   return attribute === undefined ? say(status, sentence) : unsupported(status, [attribute], sentence);
 }
 
+/** An answer with the IPP status of a refusal, and its sentence in the caller's language. */
 export const refused = (refusal: Refusal, language: Language, currency: string): Answer => ({
   status: ippStatus(refusal.refused),
   sentence: sentence(language, refusal, currency),
@@ -72,6 +75,7 @@ export function failed(error: unknown): { readonly answer: Answer; readonly know
 /** RFC 8011 §4.1.6.2: at most 255 bytes. */
 const sentenceBytes = 255;
 
+/** Builds the message for an answer, with the request's id; a sentence is cut to the length that `status-message` allows. */
 export function answerMessage(
   answer: Answer,
   request: { readonly version: readonly [number, number]; readonly requestId: number },
@@ -97,7 +101,7 @@ const answeredVersion = ([major, minor]: readonly [number, number]): readonly [n
 
 const utf8 = new TextEncoder();
 
-/** Cut to at most `bytes` of UTF-8, never inside a character. */
+/** Cuts a text to at most `bytes` of UTF-8, never inside a character. */
 export function shorten(text: string, bytes: number): string {
   if (text.length * 3 <= bytes) return text;
   const { read } = utf8.encodeInto(text, new Uint8Array(bytes));

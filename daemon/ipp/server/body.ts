@@ -8,7 +8,7 @@ export interface PaceLimits {
   readonly idleMs: number;
   /** A client slower than this, over all the time it was waited for, keeps a place others need. */
   readonly leastBytesPerSecond: number;
-  /** From when on its pace is judged. */
+  /** Time after which its pace is judged. */
   readonly judgedAfterMs: number;
 }
 
@@ -28,6 +28,7 @@ export class ClientGone extends Error {
   override readonly name = "ClientGone";
 }
 
+/** The chunks of a request's body, within limits on pauses and pace. */
 export class Body implements AsyncIterable<Uint8Array> {
   readonly #request: IncomingMessage;
   readonly #clock: Clock;
@@ -120,7 +121,7 @@ export class Body implements AsyncIterable<Uint8Array> {
     };
   }
 
-  /** By hand, because the stream's own iterator sets up and takes down a dozen listeners for each request. */
+  /** Reads the next chunk by hand: the stream's own iterator sets up and takes down a dozen listeners for each request. */
   async #read(): Promise<Uint8Array | undefined> {
     for (;;) {
       const chunk = this.#request.read() as Uint8Array | null;

@@ -30,13 +30,14 @@ export function trustsNamesFrom({ trustedComputers = [] }: Pick<Queue, "trustedC
   return trusted.check(address, isIP(address) === 6 ? "ipv6" : "ipv4");
 }
 
+/** Finds the user whom a name in a request means; undefined for an empty or unknown name. */
 export function userNamed(named: string, ask: KnownCaller["ask"]): User | undefined {
   return named === "" ? undefined : ask({ name: "user-by-name", typed: named, present: true });
 }
 
 /**
- * The proven owner, or the connection's own address; at a trusted computer, which people share, the owner alone. Others see that a job
- * exists and its state, and may do nothing.
+ * Says whether a caller may see and change a job: the proven owner may, or the connection's own address; at a trusted computer, which
+ * people share, the owner alone. Others see that a job exists and its state, and may do nothing.
  */
 export function mayTouchAs(caller: Caller, job: Job, service: KnownCaller): boolean {
   const { sender } = job;

@@ -12,7 +12,7 @@ interface Habit {
   readonly patientFrom: readonly [number, number];
 }
 
-/** By User-Agent. A client not listed here is told the truth. */
+/** Quirks of clients by User-Agent. A client not listed here is told the truth. */
 const habits: readonly Habit[] = [
   // CUPS 2.4.2 leaves a job at pending-held and goes on; before 2.4 the backend polls on, and the person's next job waits behind it.
   { agent: /\bCUPS\/(\d{1,3})\.(\d{1,3})/, patientFrom: [2, 4] },

@@ -8,6 +8,7 @@ import { peek } from "../../printing/documents/document-stream.ts";
 
 export const compressions = ["none", "gzip", "deflate"] as const;
 export type Compression = (typeof compressions)[number];
+/** Says whether a keyword names a compression that the box accepts. */
 export const isCompression = (text: string): text is Compression => (compressions as readonly string[]).includes(text);
 
 export interface UnpackLimits {
@@ -20,6 +21,7 @@ export interface UnpackLimits {
 
 export const unpackLimits: UnpackLimits = { documentBytes: 2 * 1024 ** 3, ratio: 300, freeBytes: 64 * 1024 ** 2 };
 
+/** Unpacks a document while it arrives; an uncompressed one is held to the same limit on size. */
 export const unpack = (
   document: AsyncIterable<Uint8Array>,
   compression: Compression,

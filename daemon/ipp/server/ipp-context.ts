@@ -18,11 +18,11 @@ export interface Connection {
   readonly address: string;
   readonly secure: boolean;
   readonly userAgent?: string;
-  /** The HTTP path, where a personal queue URI may stand. */
+  /** The HTTP path, which may hold a personal queue URI. */
   readonly path: string;
   /** `host:port` as the client wrote it. */
   readonly authority: string;
-  /** By HTTP Basic over TLS. */
+  /** The user who signed in by HTTP Basic over TLS. */
   readonly signedIn?: User;
 }
 
@@ -51,7 +51,7 @@ export interface Call {
   readonly language: Language;
   /** `requesting-user-name`, cleaned; "" when absent. */
   readonly named: string;
-  /** By HTTP Basic over TLS, or by a personal queue URI. */
+  /** The user proven by HTTP Basic over TLS, or by a personal queue URI. */
   readonly proven: User | undefined;
   /** The queue that was addressed; undefined for a job's own URI. */
   readonly queue: Queue | undefined;
@@ -67,8 +67,10 @@ export interface Call {
 /** Operations without a queue: a print server is asked for its list. */
 const ofTheBox: ReadonlySet<number> = new Set([operations.cupsGetDefault, operations.cupsGetPrinters, operations.cupsGetClasses]);
 
+/** Tells a call from the answer that refuses it. */
 export const isCall = (value: Call | Answer): value is Call => "operation" in value;
 
+/** Checks a request and finds its queue or job: a call for its operation, or the answer that refuses it. */
 export function readCall(
   message: Message,
   connection: Connection,
@@ -97,7 +99,7 @@ export function readCall(
   };
 }
 
-/** Control characters would reach terminals' displays and logs. */
+/** Replaces control characters by spaces: they would reach terminals' displays and logs. */
 export const clean = (text: string): string => text.replace(/\p{Cc}+/gu, " ").trim();
 
 function wrongMessage(message: Message): Answer | undefined {
@@ -173,6 +175,6 @@ function placeOf(target: Target, service: PrintService): RequestTarget | undefin
   return queue && { queue, ...person };
 }
 
-/** Absent, or not of the tag it must have. */
+/** Says whether an attribute is there and all its values have one of the allowed tags. */
 export const hasTag = (operation: Group, name: string, ...allowed: readonly number[]): boolean =>
   find(operation, name)?.values.every((value) => allowed.includes(value.tag)) ?? false;

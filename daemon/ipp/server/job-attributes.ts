@@ -126,13 +126,15 @@ function jobImpressions({ view }: JobSubject): Attribute | undefined {
 
 const everything = [...open, ...closed];
 
-/** `scheme://authority` for the URIs a client is told. */
+/** The `scheme://authority` of the URIs that this client gets. */
 export const baseOf = (call: Call): string => `${call.connection.secure ? "ipps" : "ipp"}://${call.connection.authority}`;
 
+/** Looks up a job's queue; undefined: it is gone. */
 export function queueOf(view: JobView, context: IppContext): Queue | undefined {
   return context.service.ask({ name: "queue", queue: view.job.queue });
 }
 
+/** A job's state as this client is to hear it, by its User-Agent. */
 export const stateFor = (call: Call, view: JobView, queue: Queue | undefined): ClientJobState =>
   stateForClient(view, queue, call.connection.userAgent);
 
@@ -145,7 +147,7 @@ export function jobGroup(call: Call, context: IppContext, view: JobView, state: 
   return group(tags.job, selectAttributes(call.operation, absent, known ? everything : open, subject));
 }
 
-/** After a job was created or changed (RFC 8011 §4.2.1.2). */
+/** Builds the short job group that answers a request which created or changed a job (RFC 8011 §4.2.1.2). */
 export const jobBriefly = (call: Call, view: JobView, state: ClientJobState): Group => {
   const base = baseOf(call);
   return group(tags.job, [

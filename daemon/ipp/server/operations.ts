@@ -96,7 +96,7 @@ const additions: ReadonlySet<number> = new Set([operations.sendDocument, operati
 
 const mayOperate = ({ connection: { signedIn } }: Call): boolean => signedIn !== undefined && isAdministrator(signedIn);
 
-/** Throws what the service or the document throws. */
+/** Checks a request and runs its operation. Throws what the service or the document throws. */
 export async function operate(
   message: Message,
   connection: Connection,

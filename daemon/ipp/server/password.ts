@@ -16,7 +16,8 @@ const hashBytes = 32;
 export const takesPasswords = ({ mode }: Queue): boolean => mode !== "tracked";
 
 /**
- * SHA-256 in hex; undefined: none was sent. A PIN that cannot be kept refuses the job, which would otherwise come out in front of others.
+ * Reads a job's PIN as SHA-256 in hex; undefined: none was sent.
+ * A PIN that cannot be kept refuses the job, which would otherwise come out in front of others.
  */
 export function passwordOf(operation: Group, queue: Queue): string | undefined | Answer {
   const asked = find(operation, "job-password");

@@ -75,7 +75,7 @@ export type ServiceEvent = { readonly kind: "job"; readonly number: number } | {
 
 export interface JobChange {
   readonly heldByClient?: boolean;
-  /** Told with `heldByClient`; absent there: at any time. */
+  /** Period until which the job is held. It comes with `heldByClient`; absent there: the job may print at any time. */
   readonly holdUntil?: HoldPeriod;
   readonly ticket?: Ticket;
   readonly title?: string;

@@ -12,6 +12,7 @@ export interface QueueCount {
 /** A second late is as good as never asked. */
 const countedEveryMs = 1_000;
 
+/** Creates the cache: a function that answers a queue's count, and counts all queues anew once the counts are old. */
 export function queueCounts(service: Pick<PrintService, "list">, clock: Clock): (queue: QueueName) => QueueCount {
   let counted: ReadonlyMap<QueueName, QueueCount> = new Map();
   let until = Number.NEGATIVE_INFINITY;

@@ -55,6 +55,7 @@ const layouts: readonly number[] = [1, 2, 4, 6, 9, 16];
 /** The last offer of each queue, for as long as it and its printers are the same records: every request asks for it. */
 const offers = new WeakMap<Queue, { readonly printers: readonly Printer[]; readonly offer: QueueOffer }>();
 
+/** The capabilities that a queue announces; cached until the record of the queue or of one of its printers changes. */
 export function offerOf(queue: Queue, { ask, reads }: Pick<PrintService, "ask" | "reads">): QueueOffer {
   const printers = queue.printers.map((printer) => ask({ name: "printer", printer })).filter((printer) => printer !== undefined);
   const known = offers.get(queue);
@@ -69,7 +70,7 @@ const anyPage: PackedFacts = { pages: "A", copiesInside: 1, engine: "none" };
 
 function unionOf(queue: Queue, printers: readonly Printer[], reads: readonly DocumentFormat[], engines: readonly Engine[]): QueueOffer {
   const able = printers.map((printer) => printer.capabilities ?? unknownPrinter);
-  /** By the printers themselves, or by what is made for them here. */
+  /** Says whether a printer can print this, by itself or after a conversion here. */
   const can = (more: Partial<Ticket>, format: DocumentFormat = "application/pdf"): boolean =>
     able.some((each) => !("lacks" in wayToPrint({ ...plainTicket, ...more }, anyPage, format, each, engines)));
   const formats = reads.filter((format) => can({}, printedAs(format)));

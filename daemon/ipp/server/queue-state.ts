@@ -11,6 +11,7 @@ export interface QueueState {
 /** RFC 8011 §5.4.12: the box goes on trying to reach it. */
 const silent = "connecting-to-device";
 
+/** A queue's printer-state and its reasons, from its pause, its mode and its first printer. */
 export function queueState(queue: Queue, conditions: readonly PrinterCondition[], processing: boolean): QueueState {
   if (queue.pausedSince === 0) return { state: "stopped", reasons: ["paused"] };
   const held = queue.pausedSince ? ["hold-new-jobs"] : [];

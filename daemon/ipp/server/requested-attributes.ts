@@ -10,7 +10,10 @@ export interface AttributeDeclaration<Subject, Kind extends string> {
   readonly tell: (subject: Subject) => Attribute | undefined;
 }
 
-/** `all` holds every attribute but those of kind `explicit`, which come only by name. */
+/**
+ * Computes the requested attributes, or those in `absent` where the request names none.
+ * `all` holds every attribute but those of kind `explicit`, which come only by name.
+ */
 export function selectAttributes<Subject, Kind extends string>(
   operation: Group,
   absent: readonly string[],

@@ -9,9 +9,9 @@ import type { Call, Connection } from "./ipp-context.ts";
 type SenderEvidence = Pick<Call, "named" | "proven"> & { readonly connection: Pick<Connection, "address"> };
 
 /**
- * Below the queue's least strength a job has no owner: it is unclaimed. `payer`: the account that the client names. That proves no more
- * than its user name, which on a phone often belongs to no user; at a trusted computer people can type
- * it, so that only the user name counts there.
+ * Finds the sender of a job, and how sure that is. Below the queue's least strength a job has no owner: it is unclaimed.
+ * `payer`: the account that the client names. That proves no more than its user name, which on a phone often belongs to no user; at a
+ * trusted computer people can type it, so that only the user name counts there.
  */
 export function senderOf(call: SenderEvidence, queue: Queue, service: KnownCaller, payer = ""): Sender {
   const { connection, named, proven } = call;
@@ -20,7 +20,7 @@ export function senderOf(call: SenderEvidence, queue: Queue, service: KnownCalle
   const isTrusted = named !== "" && trustsNamesFrom(queue, connection.address);
   const signedIn = isTrusted ? userNamed(named, service.ask) : undefined;
   // A name that differs from the user whose page is open there is worth no more than the name. A trusted computer names who sits there: a page
-  // that somebody else left open says nothing.
+  // that another user left open says nothing.
   const isThere = (said === undefined || said.id === there?.id) && (!isTrusted || signedIn?.id === there?.id);
   const bound = isThere ? there : undefined;
   const trusted = signedIn?.id === said?.id ? signedIn : undefined;
@@ -30,15 +30,17 @@ export function senderOf(call: SenderEvidence, queue: Queue, service: KnownCalle
   return { strength, named, address: connection.address, ...(user === undefined ? {} : { user: user.id }) };
 }
 
+/** The caller of a request: its address, the name it gave, and its user where that is proven. */
 export const callerOf = ({ connection, named, proven }: Call): Caller => ({
   address: connection.address,
   named,
   ...(proven === undefined ? {} : { user: proven.id }),
 });
 
+/** Says whether the caller of a request may see and change a job. */
 export const mayTouch = (call: Call, job: Job, service: KnownCaller): boolean => mayTouchAs(callerOf(call), job, service);
 
-/** `my-jobs`: of those the caller may touch, the ones under its name. */
+/** Says whether a job counts for `my-jobs`: of those that the caller may touch, the ones under its name. */
 export const isMine = (call: Call, job: Job, service: KnownCaller): boolean =>
   call.proven !== undefined && job.sender.user === call.proven.id
     ? true

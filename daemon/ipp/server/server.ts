@@ -34,7 +34,7 @@ export interface IppLimits extends PaceLimits {
   readonly headMs: number;
   /** Between two requests on one connection: a client asks, prints and asks again. */
   readonly keepAliveMs: number;
-  /** From the first byte of a body to the end of its attributes. */
+  /** Time limit from the first byte of a body to the end of its attributes. */
   readonly attributesMs: number;
   /** Clients of CUPS hear an answer only once their document is sent (seen: an early one costs the connection), so a refused one is read away. */
   readonly drain: DrainLimits;
@@ -63,7 +63,7 @@ export interface IppServerParts {
   readonly clock: Clock;
   readonly log: Log;
   readonly limits?: Partial<IppLimits>;
-  /** With it the listener speaks ipps, without it ipp. */
+  /** Certificate of the listener: with it the listener speaks ipps, without it ipp. */
   readonly tls?: Tls;
   /** Stable name of this box; printer-uuid comes from it. */
   readonly identity?: string;
@@ -86,6 +86,7 @@ const httpHeaderBytes = 16 * 1024;
 /** A request under way at the end of the box may finish. */
 const closeWithinMs = 2_000;
 
+/** Creates the listener for ipp or, with `tls`, for ipps. */
 export function createIppServer(parts: IppServerParts): IppServer {
   const { clock, log, tls } = parts;
   const notify = parts.notify ?? openNotify(parts.service, clock);
@@ -119,7 +120,7 @@ export function createIppServer(parts: IppServerParts): IppServer {
   const server = tls ? secureServer(options, tls) : createServer(options);
   server.maxConnections = limits.connections;
   const limiter = new ConnectionLimiter(limits.connectionsPerAddress);
-  // On "connection" the TLS handshake is still to come.
+  // Counts a connection before its TLS handshake.
   server.on("connection", (socket: Socket) => limiter.admit(socket));
   server.on("request", (request, response) => handle(request, response, false));
   server.on("checkContinue", (request, response) => handle(request, response, true));

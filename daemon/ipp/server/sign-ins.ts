@@ -7,7 +7,7 @@ import type { Clock } from "../../runtime/clock.ts";
 import { decodeText } from "../../runtime/text.ts";
 import type { PrintService } from "./print-service.ts";
 
-/** A person closed meanwhile prints no longer than this on an open connection. */
+/** Time for which a password is believed: a user who is closed prints no longer than this on an open connection. */
 const believedMs = 60_000;
 
 interface CachedSignIn {

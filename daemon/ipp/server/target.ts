@@ -63,4 +63,5 @@ function decoded(part: string | undefined): string | undefined {
 
 /** Path of a queue, and of its jobs. */
 export const queuePath = (queue: string, token?: string): string => `/ipp/print/${queue}${token === undefined ? "" : `/${token}`}`;
+/** The path in a job's URI. */
 export const jobPath = (number: number): string => `/jobs/${number}`;

@@ -38,6 +38,7 @@ type Change =
 /** undefined: this value cannot be had. */
 type Reader = (attribute: Attribute, offer: QueueOffer) => Change;
 
+/** Lists the values of `sides` that a queue offers. */
 export const sidesOffered = (offer: QueueOffer): readonly Sides[] =>
   offer.duplex ? ["one-sided", "two-sided-long-edge", "two-sided-short-edge"] : ["one-sided"];
 export const coverSheets = ["none", "standard"] as const;
@@ -45,10 +46,11 @@ export const coverSheets = ["none", "standard"] as const;
 export const holdsOffered = ({ mode }: Queue): readonly Hold[] => ["no-hold", "indefinite", ...(mode === "pull" ? [] : periods)];
 export type Hold = "no-hold" | "indefinite" | HoldPeriod;
 
+/** The `job-hold-until` keyword for a job's options. */
 export const holdOf = ({ heldByClient, holdUntil }: Pick<RequestedOptions, "heldByClient" | "holdUntil">): Hold =>
   heldByClient ? "indefinite" : (holdUntil ?? "no-hold");
 
-/** Fields of the job's record. */
+/** The fields of a job's record for a `job-hold-until` keyword. */
 export const heldFor = (hold: Hold): Pick<RequestedOptions, "heldByClient" | "holdUntil"> =>
   hold === "no-hold" || hold === "indefinite" ? { heldByClient: hold === "indefinite" } : { heldByClient: false, holdUntil: hold };
 
@@ -232,7 +234,7 @@ function wantedSize(members: readonly Attribute[], offer: QueueOffer): string | 
   return (x === undefined || y === undefined ? undefined : mediaBySize(offer.media, x, y))?.name ?? "not-here";
 }
 
-/** `before`: what holds where nothing is asked. */
+/** Reads job template attributes into options, and lists the unsupported ones. `before` holds where nothing is asked. */
 export function readTicket(
   attributes: readonly Attribute[],
   offer: QueueOffer,

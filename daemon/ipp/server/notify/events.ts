@@ -38,6 +38,7 @@ interface KnownQueue {
   readonly configAt: number;
 }
 
+/** Follows the print service, and reports each change of a job or a queue as an event. */
 export class QueueEvents {
   readonly #parts: QueueEventsParts;
   readonly #since: number;

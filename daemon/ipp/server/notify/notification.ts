@@ -11,7 +11,7 @@ import { stateForClient } from "../client-quirks.ts";
 import type { QueueEvent } from "./events.ts";
 import type { Notice, Subscription } from "./subscriptions.ts";
 
-/** `base`: `ipp://host:port`, as this client reaches the box. */
+/** Builds the event notification group for a subscriber. `base`: `ipp://host:port`, as this client reaches the box. */
 export function noticeGroup(subscription: Subscription, { sequence, event, queueEvent }: Notice, base: string, queue: Queue): Group {
   const language = languageOf(subscription.language);
   const { at, job, standing } = queueEvent;

@@ -15,7 +15,7 @@ export interface Notify {
   close(): void;
 }
 
-/** `keeping`: without it, subscriptions end with this life of the box. */
+/** Starts subscriptions and their events. Without `keeping`, subscriptions end when the box stops. */
 export function openNotify(service: PrintService, clock: Clock, keeping?: SubscriptionStorage): Notify {
   const jobsOf = queueCounts(service, clock);
   const subscriptions = new Subscriptions(clock, service, keeping);

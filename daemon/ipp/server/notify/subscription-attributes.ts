@@ -12,6 +12,7 @@ export const mostEvents = events.length;
 /** RFC 3995 §5.3.3.6. */
 const mostUserData = 63;
 
+/** Reads the subscription that a client asks for; a number is the status that refuses it. Only `ippget` is offered. */
 export function readWish(
   from: Group,
   about: Pick<SubscriptionRequest, "queue" | "job" | "userAgent">,

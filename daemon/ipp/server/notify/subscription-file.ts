@@ -14,7 +14,7 @@ const lasting = z.object({
   job: z.int().exactOptional(),
   events: z.array(z.enum(events)),
   language: z.string(),
-  /** In base64. */
+  /** The client's `notify-user-data`, in base64. */
   userData: z.string().exactOptional(),
   userAgent: z.string().exactOptional(),
   by: z.object({
@@ -37,6 +37,7 @@ export interface SubscriptionStorage {
   close(): Promise<void>;
 }
 
+/** Opens the file of subscriptions: reads those of the last run, and writes changes in the background. */
 export async function keepSubscriptions(path: string, log: Log): Promise<SubscriptionStorage> {
   const text = await readFile(path, "utf8").catch(() => "[]");
   const file = writeBehind(path, (error) => log.warn("subscriptions cannot be written", { error }));

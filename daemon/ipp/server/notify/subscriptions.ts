@@ -55,6 +55,7 @@ const ahead = 500;
 
 type MutableSubscription = { -readonly [K in keyof Subscription]: Subscription[K] } & { notices: Notice[] };
 
+/** The subscriptions of a box, each with its lease and its waiting notifications. */
 export class Subscriptions {
   readonly #clock: Pick<Clock, "now" | "monotonic">;
   readonly #service: KnownCaller;

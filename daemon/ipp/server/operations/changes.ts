@@ -13,6 +13,7 @@ import { type AddressedJob, isAddressed, owned, tellJob } from "./target-job.ts"
 
 const over = (found: AddressedJob): Answer => say(statuses.notPossible, `The job is ${found.state.state}.`);
 
+/** Cancel-Job: cancels a job that the caller may change and that has not ended. */
 export async function cancelJob(call: Call, context: IppContext): Promise<Answer> {
   const found = owned(call, context);
   if (!isAddressed(found)) return found;
@@ -21,7 +22,9 @@ export async function cancelJob(call: Call, context: IppContext): Promise<Answer
   return isRefusal(done) ? refused(done, call.language, context.currency) : ok();
 }
 
-/** All of one's own, or those of `job-ids`; if one of these is not one's own or over, none (PWG 5100.11 §5.3). */
+/**
+ * Cancel-My-Jobs: cancels all of the caller's jobs, or those of `job-ids`; none if one of these is another's or over (PWG 5100.11 §5.3).
+ */
 export async function cancelMyJobs(call: Call, context: IppContext): Promise<Answer> {
   const { queue, operation } = call;
   if (queue === undefined) return say(statuses.badRequest, "There is no printer-uri.");
@@ -58,13 +61,14 @@ export async function cancelJobs(call: Call, context: IppContext): Promise<Answe
 async function cancelAll(views: readonly JobView[], call: Call, context: IppContext): Promise<Answer> {
   for (const { job } of views) {
     const done = await context.service.cancel(job.id, actorOf(call));
-    // One that ended meanwhile is what was wanted.
+    // A job that has just ended by itself counts as canceled.
     if (isRefusal(done) && done.refused !== "job-not-possible" && done.refused !== "job-not-found")
       return refused(done, call.language, context.currency);
   }
   return ok();
 }
 
+/** Hold-Job: holds a job until a time that its queue offers; without `job-hold-until`, indefinitely. */
 export async function holdJob(call: Call, context: IppContext): Promise<Answer> {
   const found = owned(call, context);
   if (!isAddressed(found)) return found;

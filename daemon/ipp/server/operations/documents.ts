@@ -61,14 +61,14 @@ function documentGroup(
   );
 }
 
-/** A job without its document is none (PWG 5100.5 §5.1.2). */
+/** Cancel-Document: cancels the whole job, since a job without its document is none (PWG 5100.5 §5.1.2). */
 export function cancelDocument(call: Call, context: IppContext): Answer | Promise<Answer> {
   return numberOf(call.operation, "document-number") === only
     ? cancelJob(call, context)
     : say(statuses.notFound, "The job has no such document.");
 }
 
-/** Sets the name, which is the job's; the rest cannot be changed. */
+/** Set-Document-Attributes: sets the name, which is the job's; the rest cannot be changed. */
 export async function setDocumentAttributes(call: Call, context: IppContext): Promise<Answer> {
   const found = owned(call, context);
   if (!isAddressed(found)) return found;
@@ -83,6 +83,7 @@ export async function setDocumentAttributes(call: Call, context: IppContext): Pr
   return tellJob(call, context, await context.service.change(found.view.job.id, { title }, actorOf(call)));
 }
 
+/** Get-Documents: lists a job's one document, or none where it has not come yet. */
 export function getDocuments(call: Call, context: IppContext): Answer {
   const found = addressed(call, context);
   if (!isAddressed(found)) return found;
@@ -91,6 +92,7 @@ export function getDocuments(call: Call, context: IppContext): Answer {
   return document === undefined ? ok() : ok(document);
 }
 
+/** Get-Document-Attributes: describes the document with `document-number`, which can only be 1. */
 export function getDocumentAttributes(call: Call, context: IppContext): Answer {
   const found = addressed(call, context);
   if (!isAddressed(found)) return found;

@@ -9,7 +9,7 @@ import type { QueueOffer } from "../queue-offer.ts";
 import type { Call, IppContext } from "../ipp-context.ts";
 import { type RecognizedDocument, recognize } from "../../../printing/documents/sniff.ts";
 
-/** Lower case, without parameters. */
+/** Normalises a declared format: lower case, without parameters. */
 export const formatOf = (declared: string | undefined): string | undefined => declared?.split(";")[0]?.trim().toLowerCase();
 
 export interface DeclaredFormat {
@@ -65,11 +65,12 @@ export async function arriving(
   return isRefusal(format) ? format : unknownFormat;
 }
 
+/** Tells an answer, which ends the operation, from any other result. */
 export const isAnswer = (value: object): value is Answer => "status" in value;
 
 const unknownFormat = refuse("document-format-not-supported");
 
-/** `lp` shows the sentence to its user. */
+/** Refuses a document's format, with a sentence that `lp` shows to its user. */
 export function notTaken({ operation, language }: Call, { currency }: IppContext, refusal: Refusal): Answer {
   const answer = refused(refusal, language, currency);
   return { ...unsupportedOf(answer.status, operation, "document-format", ""), ...answer };

@@ -11,6 +11,7 @@ import type { Call, IppContext } from "../ipp-context.ts";
 import { isMine } from "../sender.ts";
 import { addressed, isAddressed } from "./target-job.ts";
 
+/** Get-Job-Attributes: describes one job, as far as the caller may see it. */
 export function getJobAttributes(call: Call, context: IppContext): Answer {
   const found = addressed(call, context);
   return isAddressed(found) ? ok(jobGroup(call, context, found.view, found.state, ["all"])) : found;
@@ -31,6 +32,7 @@ const chosen: Readonly<Record<string, (state: JobState) => boolean>> = {
   ),
 };
 
+/** Get-Jobs: lists the jobs of a queue by `which-jobs`, up to a limit. */
 export function getJobs(call: Call, context: IppContext): Answer {
   const { queue, operation } = call;
   if (queue === undefined) return say(statuses.badRequest, "There is no printer-uri.");

@@ -23,6 +23,7 @@ import { formatOf } from "./format.ts";
 /** Attributes of a queue as IPP's Printer object, one line of data for each (RFC 8011 §5.4, PWG 5100.1, .7, .11, .13, .14). */
 const printerAttributes: readonly PrinterAttribute[] = [...identity, ...state, ...abilities, ...notify, ...raster, ...templates];
 
+/** Get-Printer-Attributes: describes a queue; refuses a `document-format` that it does not take. */
 export function getPrinterAttributes(call: Call, context: IppContext): Answer {
   const { queue } = call;
   if (queue === undefined) return say(statuses.badRequest, "There is no printer-uri.");
@@ -34,13 +35,13 @@ export function getPrinterAttributes(call: Call, context: IppContext): Answer {
   return ok(printerGroup(call, context, queue));
 }
 
-/** CUPS-Get-Default. */
+/** CUPS-Get-Default: describes the default queue. */
 export function getDefaultPrinter(call: Call, context: IppContext): Answer {
   const queue = context.service.ask({ name: "default-queue" });
   return queue === undefined ? say(statuses.notFound, "No queue is the default.") : ok(printerGroup(call, context, queue));
 }
 
-/** CUPS-Get-Printers. By `printer-type` classes, faxes and the like are asked for, too: there are none. */
+/** CUPS-Get-Printers: lists the queues. By `printer-type` classes, faxes and the like are asked for, too: there are none. */
 export async function getPrinters(call: Call, context: IppContext): Promise<Answer> {
   const [type = 0, mask = 0] = ["printer-type", "printer-type-mask"].map((name) => numberOf(call.operation, name));
   const queues = (type & mask) === 0 ? context.service.ask({ name: "queues" }) : [];
@@ -94,6 +95,7 @@ function webOf(call: Call, context: IppContext): string | undefined {
 /** Host as the client wrote it, without the port. */
 const hostOf = (call: Call): string => call.connection.authority.replace(/:\d+$/, "");
 
+/** Identify-Printer: has the box show itself; `display` is the only action. */
 export function identifyPrinter(call: Call, context: IppContext): Answer {
   if (call.queue === undefined) return say(statuses.badRequest, "There is no printer-uri.");
   const actions = textsOf(call.operation, "identify-actions");

@@ -18,6 +18,7 @@ import { fillable, isAddressed, tellJob } from "./target-job.ts";
 import { subscribe } from "./subscriptions.ts";
 import { type IncomingDocument, arriving, declaredOf, isAnswer, notTaken } from "./format.ts";
 
+/** Validate-Job: checks queue, ticket and format as Print-Job would, and creates nothing. */
 export function validateJob(call: Call, context: IppContext): Answer {
   const asked = readSubmission(call, context);
   if (isAnswer(asked)) return asked;
@@ -30,6 +31,7 @@ export function validateJob(call: Call, context: IppContext): Answer {
   return { status: statuses.okIgnoredOrSubstituted, groups: [group(tags.unsupported, asked.ignored)] };
 }
 
+/** Print-Job: takes a job with its document in one request. */
 export async function printJob(call: Call, context: IppContext): Promise<Answer> {
   const asked = readSubmission(call, context);
   if (isAnswer(asked)) return asked;
@@ -66,6 +68,7 @@ function nothingCame(call: Call, context: IppContext, whose: Pick<Job, "sender" 
   return refused(refusal, call.language, context.currency);
 }
 
+/** Create-Job: opens a job whose document follows by Send-Document. */
 export async function createJob(call: Call, context: IppContext): Promise<Answer> {
   const asked = readSubmission(call, context);
   if (isAnswer(asked)) return asked;
@@ -80,6 +83,7 @@ function withSubscriptions(call: Call, context: IppContext, outcome: Job | Refus
   return made.length === 0 ? answer : { ...answer, groups: [...(answer.groups ?? []), ...made] };
 }
 
+/** Send-Document: takes the document of an open job; a second document becomes a job of its own. */
 export async function sendDocument(call: Call, context: IppContext): Promise<Answer> {
   const last = booleanOf(call.operation, "last-document");
   if (last === undefined) return say(statuses.badRequest, "There is no last-document.");
@@ -117,6 +121,7 @@ async function another(
   return tellJob(call, context, last ? await context.service.closeJob(job.id) : job);
 }
 
+/** Close-Job: ends an open job's wait for further documents. */
 export async function closeJob(call: Call, context: IppContext): Promise<Answer> {
   const found = fillable(call, context);
   return isAddressed(found) ? tellJob(call, context, await context.service.closeJob(found.view.job.id)) : found;

@@ -19,10 +19,12 @@ import { isAddressed, owned } from "./target-job.ts";
 const nowhere = say(statuses.badRequest, "There is no printer-uri.");
 const unknown = say(statuses.notFound, "There is no such subscription, or it has run out.");
 
+/** Create-Printer-Subscriptions: subscribes the caller to the events of a queue. */
 export function createPrinterSubscriptions(call: Call, context: IppContext): Answer {
   return call.queue === undefined ? nowhere : answerFor(subscribe(call, context, call.queue), call);
 }
 
+/** Create-Job-Subscriptions: subscribes the caller to the events of a job that it may change. */
 export function createJobSubscriptions(call: Call, context: IppContext): Answer {
   const job = numberOf(call.operation, "notify-job-id") ?? call.jobNumber;
   const found = owned({ ...call, jobNumber: job }, context);
@@ -40,7 +42,10 @@ function answerFor(made: readonly Group[], call: Call): Answer {
   return { status, groups: made };
 }
 
-/** One group for each that was asked for: its number, or why it is none. A job may bring its subscriptions along. */
+/**
+ * Makes the subscriptions of a request, and answers a group for each: its number, or why it is none.
+ * A job may bring its subscriptions along.
+ */
 export function subscribe(call: Call, { queueEvents, subscriptions }: IppContext, queue: Queue, job?: number): readonly Group[] {
   const { userAgent } = call.connection;
   const about = { queue: queue.name, ...defined({ job, userAgent }) };
@@ -97,6 +102,7 @@ function tellOf(call: Call, { clock }: IppContext, subscription: Subscription, a
   return group(tags.subscription, selectAttributes(call.operation, absent, lines, subject));
 }
 
+/** Get-Subscriptions: lists the caller's subscriptions at a queue, or for one job. */
 export function getSubscriptions(call: Call, context: IppContext): Answer {
   if (call.queue === undefined) return nowhere;
   const all = context.subscriptions.all(callerOf(call), call.queue.name, numberOf(call.operation, "notify-job-id"));
@@ -109,11 +115,13 @@ function named(call: Call, context: IppContext): Subscription | undefined {
   return context.subscriptions.of(callerOf(call), numberOf(call.operation, "notify-subscription-id") ?? 0);
 }
 
+/** Get-Subscription-Attributes: describes one of the caller's subscriptions. */
 export function getSubscriptionAttributes(call: Call, context: IppContext): Answer {
   const subscription = named(call, context);
   return subscription === undefined ? unknown : ok(tellOf(call, context, subscription, ["all"]));
 }
 
+/** Renew-Subscription: gives a queue's subscription a new lease; a job's lives as long as the job. */
 export function renewSubscription(call: Call, context: IppContext): Answer {
   const subscription = named(call, context);
   if (subscription === undefined) return unknown;
@@ -124,6 +132,7 @@ export function renewSubscription(call: Call, context: IppContext): Answer {
   return ok(group(tags.subscription, [integer("notify-lease-duration", context.subscriptions.renew(subscription, lease))]));
 }
 
+/** Cancel-Subscription: ends one of the caller's subscriptions. */
 export function cancelSubscription(call: Call, context: IppContext): Answer {
   const subscription = named(call, context);
   if (subscription === undefined) return unknown;

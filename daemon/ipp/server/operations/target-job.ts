@@ -19,9 +19,10 @@ export interface AddressedJob {
   readonly state: ClientJobState;
 }
 
+/** Tells a job that was found from the answer that refuses the request. */
 export const isAddressed = (value: AddressedJob | Answer): value is AddressedJob => "view" in value;
 
-/** By job-uri, or by printer-uri and job-id. A job is found only at its own queue. */
+/** Finds the job of a request by job-uri, or by printer-uri and job-id. A job is found only at its own queue. */
 export function addressed(call: Call, context: IppContext): AddressedJob | Answer {
   if (call.jobNumber === undefined) return say(statuses.badRequest, "There is no job-id.");
   const view = context.service.find(call.jobNumber);
@@ -48,6 +49,7 @@ export function fillable(call: Call, context: IppContext): AddressedJob | Answer
   return say(statuses.notAuthenticated, "Its sender signed in for this job; its document comes the same way.");
 }
 
+/** Says whether a job's sender signed in for it: its document then needs a sign-in, too. */
 export const needsProof = ({ sender }: Job): boolean => sender.strength === "proven";
 
 /** The answer after a job was made or changed. What could not be had is named, and the job goes on without it. */

@@ -58,6 +58,7 @@ const commandSets: readonly (readonly [format: string, name: string])[] = [
   ["image/urf", "URF"],
 ];
 
+/** Lists the command sets of an IEEE 1284 device id for these formats. */
 export const deviceCommands = ({ formats }: { readonly formats: readonly string[] }): readonly string[] =>
   commandSets.filter(([format]) => formats.includes(format)).map(([, name]) => name);
 

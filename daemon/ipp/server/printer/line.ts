@@ -31,7 +31,9 @@ export interface PrinterSubject {
 type Kind = "job-template" | "printer-description";
 export type PrinterAttribute = AttributeDeclaration<PrinterSubject, Kind | "explicit">;
 
+/** Declares an attribute of the group `job-template`; `tell` computes its value. */
 export const template = (name: string, tell: PrinterAttribute["tell"]): PrinterAttribute => ({ name, kind: "job-template", tell });
+/** Declares an attribute of the group `printer-description`; `tell` computes its value. */
 export const description = (name: string, tell: PrinterAttribute["tell"]): PrinterAttribute => ({
   name,
   kind: "printer-description",

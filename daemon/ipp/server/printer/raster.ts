@@ -35,7 +35,7 @@ export const raster: readonly PrinterAttribute[] = [
   ),
 ];
 
-/** iOS lists no printer without it: version, copies, resolution, gray and colour, duplex. */
+/** Lists the values of `urf-supported`: version, copies, resolution, gray and colour, duplex. iOS lists no printer without it. */
 export const urf = ({ color, duplex }: PrinterSubject["offer"]): readonly string[] => [
   "V1.4",
   "CP999",

@@ -32,7 +32,7 @@ const status: readonly PrinterAttribute[] = [
   description("printer-config-change-date-time", ({ changes }) => dateTime("printer-config-change-date-time", changes.configAt)),
 ];
 
-/** With several printers each supply says where it is. */
+/** Lists the supplies of a queue's printers; with several printers each supply says where it is. */
 const suppliesOf = ({ conditions }: PrinterSubject): readonly Supply[] =>
   conditions.flatMap(({ name, supplies = [] }) =>
     conditions.length === 1 ? supplies : supplies.map((supply) => ({ ...supply, name: `${name}: ${supply.name}` })),

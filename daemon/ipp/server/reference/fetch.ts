@@ -10,7 +10,7 @@ import type { Reference } from "./reference.ts";
 const accessTrouble = (cause?: unknown): DocumentTrouble =>
   new DocumentTrouble(statuses.documentAccessError, "The document could not be fetched from the device that asked for it.", { cause });
 
-/** Throws DocumentTrouble, also while it is read. */
+/** Streams the document at an FTP or HTTP address. Throws DocumentTrouble, also while it is read. */
 export async function* fetchDocument(reference: Reference, signal: AbortSignal): AsyncGenerator<Uint8Array> {
   try {
     yield* reference.scheme === "ftp" ? fetchByFtp(reference, signal) : fetchByHttp(reference, signal);

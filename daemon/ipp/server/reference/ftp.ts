@@ -46,7 +46,7 @@ export async function* fetchByFtp({ address, port, path }: Reference, signal: Ab
 async function open(host: string, port: number, signal: AbortSignal): Promise<Socket> {
   const socket = connect({ host, port, signal });
   await once(socket, "connect");
-  // From here on the reader hears of it.
+  // Later errors reach the code that reads the socket.
   socket.on("error", () => undefined);
   return socket;
 }

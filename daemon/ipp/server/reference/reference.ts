@@ -18,7 +18,7 @@ export interface Reference {
 
 const usualPorts = { ftp: 21, http: 80 } as const;
 
-/** The status says what is wrong with it. */
+/** Reads the address of a document to fetch; a number is the status that says what is wrong with it. */
 export function readReference(uri: string, address: string): Reference | number {
   if (!URL.canParse(uri)) return statuses.badRequest;
   const { protocol, host, hostname, port, pathname, search } = new URL(uri);
