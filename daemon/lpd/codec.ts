@@ -8,7 +8,7 @@ export type Command =
   /** `about`: numbers of jobs and names of people; none: everything. */
   | { readonly wants: "state"; readonly queue: string; readonly long: boolean; readonly about: readonly string[] };
 
-/** RFC 1179 §5. undefined: nothing this protocol knows. */
+/** Parses a daemon command (RFC 1179 §5); undefined: nothing this protocol knows. */
 export function readCommand(line: string): Command | undefined {
   const [queue = "", ...about] = line.slice(1).trim().split(/\s+/);
   if (queue === "") return undefined;
@@ -35,7 +35,7 @@ export type Part =
 /** Windows announces 125 899 906 843 000 bytes where it does not count them first ("LPR byte counting"), others 0. */
 const uncounted = 2 ** 40;
 
-/** RFC 1179 §6. */
+/** Parses a subcommand of "receive job" (RFC 1179 §6): abort, or the name and size of a control file or a document. */
 export function readPart(line: string): Part | undefined {
   if (line.trim() === "\x01") return { part: "abort" };
   const [, kind, digits, name] = /^([\x02\x03])(\d{1,20})\s+(\S.*?)\s*$/.exec(line) ?? [];
@@ -53,7 +53,7 @@ export interface ControlFile {
   readonly copies: number;
 }
 
-/** RFC 1179 §7, by the name of each document. One that is to be printed several times is named as often. */
+/** Parses a control file (RFC 1179 §7), by the name of each document. One that is to be printed several times is named as often. */
 export function readControl(bytes: Uint8Array): Map<string, ControlFile> {
   const files = new Map<string, { title: string; copies: number }>();
   let [user, job, last] = ["", "", ""];
@@ -97,7 +97,7 @@ export interface QueueState {
   readonly others: number;
 }
 
-/** RFC 1179 leaves the words to the server; these are laid out as by `lpq` since BSD. */
+/** Writes the state of a queue as `lpq` lays it out since BSD: RFC 1179 leaves the words to the server. */
 export function queueText({ queue, open, jobs, others }: QueueState, long: boolean): string {
   const lines = [`${queue} is ${open ? "ready" : "not ready: it takes no documents now"}`];
   if (jobs.length + others === 0) lines.push("no entries");

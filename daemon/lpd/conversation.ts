@@ -17,7 +17,7 @@ export interface LpdService {
   submit(queue: string, described: ControlFile, document: AsyncIterable<Uint8Array>, address: string): Promise<boolean>;
   /** undefined: too large to be kept. */
   keep(document: AsyncIterable<Uint8Array>, bytes: number): Promise<BufferedDocument | undefined>;
-  /** In words. */
+  /** Describes a queue and its jobs as text. */
   state(queue: string, asked: { readonly long: boolean; readonly about: readonly string[]; readonly address: string }): string;
 }
 
@@ -26,7 +26,7 @@ const longestControl = 64 * 1024;
 /** A job of BSD's has no more (RFC 1179 §6: dfA to dfz). */
 const mostKept = 52;
 
-/** Throws ClientGone, and what the service throws. */
+/** Reads a client's one command and carries it out. Throws ClientGone, and what the service throws. */
 export async function converse(wire: LpdConnection, service: LpdService): Promise<void> {
   const line = await wire.line();
   if (line === undefined) return;

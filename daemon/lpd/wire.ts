@@ -19,6 +19,7 @@ export interface IncomingFile extends AsyncIterable<Uint8Array> {
   drain(): Promise<void>;
 }
 
+/** An LPD client's socket, with a limit on silence. */
 export class LpdConnection {
   readonly address: string;
   readonly #socket: Socket;
