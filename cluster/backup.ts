@@ -11,8 +11,8 @@ const format = 1;
 /** Keys read at once: bounds memory and how long the store is kept from other work. */
 const page = 500;
 /**
- * Lines without their newline: a head, one per key in byte order, an end with the count; as of now, or `at` a revision. Throws Compacted when that
- * goes meanwhile.
+ * Writes the store as lines without their newline: a head, one per key in byte order, an end with the count.
+ * Reads it as of now, or `at` a revision; throws RevisionCompacted when that is compacted during the dump.
  */
 export async function* dump(store: Pick<StateStore, "range" | "status">, at?: Revision): AsyncGenerator<string> {
   const revision = at ?? (await store.status()).revision;
@@ -46,7 +46,10 @@ export async function load(
   return { keys: filled, revision };
 }
 
-/** The keys of a dump, and of which revision it is. Throws {@link StoreDamaged} where it is cut off, altered or of another kind: at its end at last. */
+/**
+ * Reads the keys of a dump, and of which revision it is.
+ * Throws {@link StoreDamaged} where it is cut off, altered or of another kind: at its end at last.
+ */
 export async function* readDump(
   lines: AsyncIterable<string> | Iterable<string>,
   madeAt: (revision: Revision) => void = () => undefined,

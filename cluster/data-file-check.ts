@@ -8,7 +8,9 @@ import { getCompileCacheDir } from "node:module";
 import { fileURLToPath } from "node:url";
 import type { Kinds, ScanProblem } from "./scan-child.ts";
 
+/** Path of the LMDB file in a store's directory. */
 export const dataFile = (directory: string): string => join(directory, "store.lmdb");
+/** Path of the file with the newest acknowledged revision, beside the data file. */
 export const witnessFile = (directory: string): string => join(directory, "store.witness");
 
 const remedy = "Restore a backup with: quoin restore FILE";

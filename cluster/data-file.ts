@@ -40,7 +40,7 @@ export class DataFile {
     return this.#file.entry(key);
   }
 
-  /** In byte order of the keys. */
+  /** Lists up to `limit` entries under a prefix, in byte order of the keys. */
   entries(prefix: string, after: string | undefined, limit: number): KeyValue[] {
     return this.#file.entries(prefix, after, limit);
   }
@@ -71,7 +71,7 @@ export class DataFile {
     this.#witness.saw(draft.summary.revision);
   }
 
-  /** Its caller writes nothing meanwhile. */
+  /** Moves everything into a new file, without traces of deleted records. The caller must not write until it resolves. */
   rewrite(): Promise<void> {
     return this.#file.rewrite();
   }

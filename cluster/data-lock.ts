@@ -10,8 +10,9 @@ export interface DataLock {
 }
 
 /**
- * Throws {@link StoreInUse} when another process, or another opener in this one, holds it, {@link StoreUnavailable} where nothing can be written.
- * Node has no flock(2); SQLite's exclusive transaction on an empty file is an fcntl lock, and it sees openers of its own process too.
+ * Locks the directory until the answer is released. Throws {@link StoreInUse} when another process, or another opener in this one, holds
+ * it, {@link StoreUnavailable} where nothing can be written. Node has no flock(2); SQLite's exclusive transaction on an empty file is an
+ * fcntl lock, and it sees openers of its own process too.
  */
 export function lockDirectory(directory: string): DataLock {
   const file = join(directory, "lock");

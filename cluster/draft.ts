@@ -3,6 +3,7 @@
 import { type Entry, encodeEntry, encodeVersion, type KeyChange, type Summary } from "./records.ts";
 import { type CommitResult, type KeyValue, type Revision, storeLimits, type Transaction } from "./store.ts";
 
+/** Transactions that are decided and not yet written: their entries, their history records and the summary after them. */
 export class Draft {
   /** The last state of every key the draft touched; undefined: deleted. */
   readonly entries = new Map<string, { readonly entry: Entry; readonly record: Buffer } | undefined>();
@@ -83,7 +84,7 @@ export class Draft {
   }
 }
 
-/** Throws a TypeError for what no engine would take: a mistake of the caller, found before anything waits. */
+/** Checks a transaction before it waits. Throws TypeError for what no engine would take: a mistake of the caller. */
 export function checkTransaction({ compares, writes, otherwise }: Transaction): void {
   for (const list of [compares, writes, otherwise ?? []]) {
     if (list.length > storeLimits.operations)
@@ -98,6 +99,7 @@ export function checkTransaction({ compares, writes, otherwise }: Transaction): 
   for (const { key } of compares) checkKey(key);
 }
 
+/** Throws TypeError for a key or a value that is too long or not well-formed Unicode. */
 export function checkWrite(key: string, value: string | undefined): void {
   checkKey(key);
   if (value === undefined) return;
@@ -109,6 +111,7 @@ export function checkWrite(key: string, value: string | undefined): void {
 /** UTF-16 units that are surely few enough bytes: most keys are counted no further. */
 const surelyShort = storeLimits.keyBytes / 3;
 
+/** Throws TypeError for a key that is empty, too long or not well-formed Unicode. */
 export function checkKey(key: string): void {
   if (key === "" || !key.isWellFormed()) throw new TypeError("a key is well-formed Unicode and not empty");
   if (key.length > surelyShort && Buffer.byteLength(key) > storeLimits.keyBytes)

@@ -33,7 +33,7 @@ export interface EmbeddedOptions {
 export interface EmbeddedStore extends StateStore {
   /** The same data, read synchronously. */
   readonly projection: Projection;
-  /** Forgets all history, and leaves no trace of deleted records in the file. What is committed meanwhile waits. */
+  /** Forgets all history, and leaves no trace of deleted records in the file. Commits wait until it is done. */
   rewrite(): Promise<void>;
 }
 
@@ -49,7 +49,10 @@ const mostWaiting = 20_000;
 const mostInGroup = 1_000;
 const rangePage = 512;
 
-/** Throws {@link InUse}, {@link Damaged}, and {@link StoreUnavailable} where the file could not be checked. */
+/**
+ * Locks the directory, checks its data file and opens the store.
+ * Throws {@link StoreInUse}, {@link StoreDamaged}, and {@link StoreUnavailable} where the file could not be checked.
+ */
 export async function openEmbeddedStore(options: EmbeddedOptions): Promise<EmbeddedStore> {
   mkdirSync(options.directory, { recursive: true, mode: 0o700 });
   const lock = lockDirectory(options.directory);
@@ -89,7 +92,7 @@ class LmdbStore implements EmbeddedStore {
     this.projection = {
       get: (key) => file.entry(key),
       *scan(prefix, { after, limit = Infinity } = {}) {
-        // In pages, so that no read transaction stays open while the caller thinks; one synchronous loop sees one state.
+        // Reads in pages, so that no read transaction stays open while the caller thinks; one synchronous loop sees one state.
         for (let left = limit, last = after; left > 0; ) {
           const page = items(prefix, last, Math.min(left, rangePage));
           yield* page;

@@ -7,7 +7,7 @@ import { StoreUnavailable } from "./store.ts";
 
 /** Older ones lose watch events, so that a box would show a balance that is not so, or do not know a flag that a member is started with. */
 const oldestVersion = "3.5.14";
-/** From here on etcd has flags that were never tried with a member. */
+/** First version of etcd with flags that were never tried with a member. */
 const firstUntried = "3.7.0";
 export const supportedVersions = `${oldestVersion} or later, below ${firstUntried}`;
 /** The first Debian whose etcd is new enough; its program runs on the one before, too. */
@@ -19,6 +19,7 @@ const fetchTimeoutMs = 10 * 60_000;
 /** Path of the unpacked program, under this folder of the project. */
 const unpacked = join("usr", "bin", "etcd");
 
+/** Says whether this version of etcd is among the {@link supportedVersions}. */
 export const isSupported = (version: string): boolean => isSince(version, oldestVersion) && !isSince(version, firstUntried);
 
 /** Says whether `version` is `first` or a later one. */
@@ -28,13 +29,13 @@ export function isSince(version: string, first: string): boolean {
   return differs < 0 || (have[differs] ?? 0) > (least[differs] ?? 0);
 }
 
-/** undefined: it is not there, or no etcd. */
+/** Runs a binary to read its version of etcd; undefined: it is not there, or no etcd. */
 export function versionOf(binary: string): string | undefined {
   const { stdout } = spawnSync(binary, ["--version"], { encoding: "utf8", timeout: 10_000, env: {} });
   return /^etcd Version: (\d+\.\d+\.\d+)/m.exec(stdout ?? "")?.[1];
 }
 
-/** Throws {@link StoreUnavailable} when the binary is none, too old or too new. */
+/** Reads the version of an etcd binary. Throws {@link StoreUnavailable} when the binary is none, too old or too new. */
 export function supportedVersionOf(binary: string): string {
   const version = versionOf(binary);
   if (version === undefined) throw new StoreUnavailable(`${binary} is not etcd, or does not run here`);
@@ -43,7 +44,7 @@ export function supportedVersionOf(binary: string): string {
 }
 
 /**
- * The first that a member can be run with: `named` (which must do), the one unpacked in `folder`, one of the machine's PATH.
+ * Finds the first etcd that a member can be run with: `named` (which must do), the one unpacked in `folder`, one of the machine's PATH.
  * Throws {@link StoreUnavailable} when the named one is not etcd, too old or too new.
  */
 export function findEtcd(folder: string, named: string | undefined, path: string): string | undefined {
@@ -63,7 +64,7 @@ export function mirrorOf(targets: string, codename: string): string | undefined 
     .find(([, of, component]) => of === codename && component === "main")?.[0];
 }
 
-/** Fetches and unpacks it in `folder`. Throws {@link StoreUnavailable} with a sentence when this machine cannot. */
+/** Fetches and unpacks Debian's etcd in `folder`. Throws {@link StoreUnavailable} with a sentence when this machine cannot. */
 export function fetchEtcd(folder: string): string {
   const codename = /^VERSION_CODENAME=(\w+)$/m.exec(readFileSync("/etc/os-release", "utf8"))?.[1] ?? "";
   const targets = run("apt-get", ["indextargets", "--format", "$(REPO_URI) $(CODENAME) $(COMPONENT)", "Created-By: Packages"]);

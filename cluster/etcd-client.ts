@@ -109,6 +109,7 @@ type MemberChange = Exclude<Extract<keyof Calls, `Member${string}`>, "MemberList
 /** A file of two gigabytes on a slow disk, copied as it is read. */
 const defragmentMs = 120_000;
 
+/** A gRPC client of one etcd server: keys, watches, members and maintenance. */
 export class EtcdClient {
   readonly #services: Readonly<Record<(typeof services)[number], Service>>;
   readonly #clock: { now(): number };
@@ -182,7 +183,7 @@ export class EtcdClient {
     await this.#call("Alarm", { action: 2, alarm, memberID }, { writes: true });
   }
 
-  /** Gives what was compacted back to the disk; this server answers nothing meanwhile. */
+  /** Gives what was compacted back to the disk; this server answers nothing until it is done. */
   async defragment(): Promise<void> {
     await this.#call("Defragment", {}, { leaderless: true, timeoutMs: defragmentMs });
   }

@@ -115,9 +115,13 @@ const secured = (door: "" | "peer-", { ca, certificate, key }: EtcdTls): Record<
   [`${door}client-cert-auth`]: true,
 });
 
+/** Path of etcd's own data inside a member's directory. */
 export const dataOf = (directory: string): string => join(directory, "data");
 
-/** etcds that outlived a killed daemon hold the directory and its ports: each is ours, by its own command line. Answers their ids. */
+/**
+ * Kills the etcds that outlived a killed daemon and hold the directory and its ports; each is known as ours by its command line.
+ * Answers their ids.
+ */
 export function endOrphans(directory: string, kill: (pid: number) => void): readonly number[] {
   const orphans = readdirSync("/proc")
     .map(Number)

@@ -15,7 +15,7 @@ export interface EtcdProcessOptions {
   readonly memoryBytes?: number;
   /** Ends a process of this machine at once. */
   readonly kill: (pid: number) => void;
-  /** Told each time it ended by itself; where it is damaged or removed it is not started again. Must not throw. */
+  /** Called each time etcd ended by itself; where it is damaged or removed it is not started again. Must not throw. */
   readonly ended?: (end: EtcdEnd) => void;
   readonly clock: { monotonic(): number; after(ms: number, act: () => void): () => void };
   readonly log: {
@@ -46,7 +46,7 @@ const stopWithinMs = 5_000;
 /** A cry and the calls that led to it. */
 const lastLines = 60;
 
-/** Throws {@link Unavailable} when the binary is none, too old or too new. */
+/** Starts etcd and restarts it when it ends. Throws {@link StoreUnavailable} when the binary is none, too old or too new. */
 export function runEtcd(options: EtcdProcessOptions): EtcdProcess {
   const { binary, member } = options;
   const version = supportedVersionOf(binary);

@@ -18,7 +18,7 @@ export interface WireKeyValue {
   readonly mod_revision: Int64;
 }
 
-/** From `key` up to but without `range_end`; a single zero byte there: to the last key. */
+/** Keys from `key` up to but without `range_end`; a single zero byte there: to the last key. */
 export interface WireRange {
   readonly key: Buffer;
   readonly range_end?: Buffer;
@@ -116,7 +116,7 @@ export class RevisionGone extends Error {
   override readonly name = "Gone";
 }
 
-/** etcd will not do it now, or as things stand; nothing has changed. */
+/** A request that etcd declines now, or in its present state; nothing has changed. */
 export class RequestDeclined extends StoreUnavailable {
   readonly why: DeclineReason;
   constructor(why: DeclineReason, told: string, cause: Error) {

@@ -26,7 +26,7 @@ const ofSlowness = /^slow |took too long/;
 /** Messages that it prints at every start, or about others that stop. */
 const ofCourse = /single port|simple token|closed TCP streaming/;
 
-/** A line of its log; what is not JSON was said in despair. undefined: nothing that anybody should know. */
+/** Reads a line of etcd's log; one that is not JSON counts as a panic. undefined: nothing that an operator should know. */
 export function read(line: string): EtcdLogLine | undefined {
   let said: { level?: string; msg?: string; error?: string };
   try {
@@ -39,7 +39,7 @@ export function read(line: string): EtcdLogLine | undefined {
   return level === "info" || level === "debug" || ofCourse.test(words) ? undefined : { level, words };
 }
 
-/** `said` in order, the latest last. */
+/** Finds in etcd's last log lines why it ended: removed, disk, damaged or other. `said` is in order, the latest last. */
 export function endOf(said: readonly EtcdLogLine[], otherwise: string): EtcdEnd {
   const about = (words: RegExp): EtcdLogLine | undefined => said.find((one) => words.test(one.words) && !ofSlowness.test(one.words));
   for (const [why, words] of [

@@ -30,7 +30,7 @@ export interface ExecutorOptions<Command, Outcome, Stamp> {
   readonly decide: (command: Command, read: ReadKey, stamp: Stamp) => Decision<Outcome>;
   /** `order` is the command's place in its batch. */
   readonly stamp: (order: number) => Stamp;
-  /** Told of each committed batch before its answers leave. Must not throw or wait. */
+  /** Called with each committed batch before its answers leave. Must not throw or wait. */
   readonly committed?: (revision: Revision, writes: ReadonlyMap<string, string | undefined>) => void;
   /** Waits before a commit in doubt is sent again, where the store may be without a leader for a moment. */
   readonly pause?: () => Promise<void>;
@@ -68,6 +68,7 @@ interface Proposal<Command, Outcome> {
 
 type QueuedProposal<Command, Outcome> = { readonly proposal: Proposal<Command, Outcome>; readonly outcome: Outcome };
 
+/** Creates an executor, which decides commands in order and commits them in batches. */
 export const createExecutor = <Command, Outcome, Stamp>(options: ExecutorOptions<Command, Outcome, Stamp>): Executor<Command, Outcome> =>
   new BatchExecutor(options);
 
@@ -192,7 +193,7 @@ async function commit({ store, pause }: CommitOptions, transaction: Transaction)
   let doubt: AmbiguousOutcome | undefined;
   for (let asked = 1, paused = 0; ; ) {
     try {
-      // In doubt, what we would have written is what we look for.
+      // A transaction in doubt asks for the keys that it writes: they show whether it was applied.
       const answer = await store.commit(doubt ? { ...transaction, otherwise: transaction.writes.map(({ key }) => key) } : transaction);
       if (answer.committed || doubt === undefined) return answer;
       const revision = appliedAt(transaction, answer.found);

@@ -9,8 +9,10 @@ export type Line =
   | { readonly r: Revision; readonly c: readonly (readonly [string, string?])[] }
   | { readonly b: Revision; readonly e?: string };
 
+/** The `executor` field of a heartbeat, left out where none is known. */
 export const executorOf = (executor: string | undefined): { executor?: string } => (executor === undefined ? {} : { executor });
 
+/** Encodes the changes of a revision, or a heartbeat, as one line of JSON. */
 export function lineOf(next: RevisionChanges | Heartbeat): string {
   const line: Line =
     "beat" in next

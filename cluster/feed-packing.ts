@@ -7,7 +7,7 @@ import { constants, createDeflate, createInflate } from "node:zlib";
 const window = { windowBits: 13, memLevel: 5 } as const;
 const chunkSize = 4 * 1024;
 
-/** Each text leaves at once, whole. */
+/** Compresses a feed; each text leaves at once, whole. */
 export function packed(texts: AsyncIterable<string>): AsyncIterable<Buffer> {
   const deflate = createDeflate({ ...window, chunkSize, flush: constants.Z_SYNC_FLUSH });
   // Errors reach the reader. Nothing is read ahead: a slow reader costs no memory here.
@@ -15,6 +15,7 @@ export function packed(texts: AsyncIterable<string>): AsyncIterable<Buffer> {
   return deflate;
 }
 
+/** Inflates a compressed feed while it arrives. */
 export function unpacked(body: AsyncIterable<Buffer>): AsyncIterable<Buffer> {
   const inflate = createInflate({ chunkSize });
   pipeline(Readable.from(body, { highWaterMark: 1 }), inflate).catch(() => undefined);

@@ -16,7 +16,7 @@ export interface RelayOptions {
   readonly clock: { after(ms: number, act: () => void): () => void };
 }
 
-/** Every listener hears something so often, and knows by that who decides and that the line stands. */
+/** Interval of heartbeats, which tell every listener which box is the executor and that the connection is alive. */
 const beatMs = 1_000;
 /** Kept for those who are a little behind, in characters; some minutes of a busy school. */
 const mostKept = 4 * 1024 * 1024;

@@ -3,7 +3,7 @@ import { metaKey } from "./store-move.ts";
 import type { Position, Scope } from "./projection-file.ts";
 import { type KeyValue, type Revision, type RevisionChanges, type StateStore, StoreUnavailable } from "./store.ts";
 
-/** Message that nothing changed up to this revision, with the box that decides now, as far as is known. */
+/** Message that nothing changed up to this revision, with the current executor, as far as is known. */
 export interface Heartbeat {
   readonly beat: number;
   readonly executor?: string;
@@ -11,7 +11,7 @@ export interface Heartbeat {
 
 export interface Snapshot {
   readonly at: Position;
-  /** In byte order of the keys. */
+  /** The entries, in byte order of the keys. */
   readonly items: AsyncIterable<readonly KeyValue[]>;
 }
 
@@ -32,7 +32,7 @@ export class StoreReplaced extends Error {
 
 const keysAtOnce = 500;
 
-/** The store's own. `shows`: which keys are shared with boxes that do not vote; all are shown without it. */
+/** The feed of a store itself. `shows`: which keys are shared with boxes that do not vote; all are shown without it. */
 export function storeFeed(store: Pick<StateStore, "range" | "watch">, shared?: (key: string) => boolean): Feed {
   const shows = shared ?? (() => true);
   const head = async (): Promise<Position> => {
@@ -74,7 +74,10 @@ async function* itemsAt(
   }
 }
 
-/** Throws {@link StoreUnavailable} where there is none: nothing may be read from a store that is still being made. */
+/**
+ * Reads the incarnation from a store's head.
+ * Throws {@link StoreUnavailable} where there is none: nothing may be read from a store that is still being made.
+ */
 export function incarnationOf(meta: string | undefined): string {
   const { incarnation } = meta === undefined ? {} : (JSON.parse(meta) as { incarnation?: string });
   if (incarnation === undefined) throw new StoreUnavailable("this store is still being made");

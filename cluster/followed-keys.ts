@@ -13,7 +13,7 @@ interface FeedParts {
   readonly projection: Projection;
 }
 
-/** Over a store that reads its own data at once. */
+/** Makes a projection that can be followed, over a store that reads its own data at once. */
 export function followed({ store, projection }: FeedParts): FollowedProjection {
   const followers = new Set<(changes: RevisionChanges) => void>();
   const stop = new AbortController();

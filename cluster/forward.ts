@@ -8,7 +8,7 @@ import { AmbiguousOutcome, StoreUnavailable } from "./store.ts";
 export interface ForwardedCommand<Command> {
   readonly command: Command;
   readonly node: string;
-  /** Secret that the author of the command showed: for the deciding box alone. */
+  /** Secret that the author of the command showed: for the executor alone. */
   readonly shown?: string;
   /** Repeated: the first one may still arrive somewhere. */
   readonly again?: boolean;

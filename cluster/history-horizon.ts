@@ -19,6 +19,7 @@ export interface HistoryNeeds {
 const patienceMs = 60 * 60_000;
 const patienceWhenTightMs = 60_000;
 
+/** Remembers the head revision at each look, and answers up to which revision the history may be compacted. */
 export class HistoryHorizon {
   /** The newest revision at each look, the oldest first: one of them is older than the patience, where there is any. */
   #marks: { readonly at: number; readonly head: Revision }[] = [];

@@ -48,6 +48,6 @@ export type { StoreSize } from "./store-file.ts";
 export { type OtherMember, StoreUpkeep } from "./store-upkeep.ts";
 export type { RunningVoter, VoterOptions } from "./voter.ts";
 
-/** gRPC is loaded with the first voter: 30 MB that no other box needs. */
+/** Starts a voter. gRPC is loaded only with the first: 30 MB that no other box needs. */
 export const startVoter = async (options: import("./voter.ts").VoterOptions): Promise<import("./voter.ts").RunningVoter> =>
   (await import("./voter.ts")).startVoter(options);

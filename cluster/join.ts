@@ -38,7 +38,7 @@ interface JoinOptions {
 const path = "join";
 const withinMs = 10_000;
 
-/** Throws {@link StoreUnavailable} where no address of the token answers as that cluster. */
+/** Asks a cluster to admit this box with a token. Throws {@link StoreUnavailable} where no address of the token answers as that cluster. */
 export async function join<Welcome>(token: Token, applicant: Applicant, { clock }: JoinOptions): Promise<Admission<Welcome> | JoinRefusal> {
   const { key, csr } = await makeRequest();
   let why: unknown;
@@ -50,7 +50,7 @@ export async function join<Welcome>(token: Token, applicant: Applicant, { clock 
       why = error;
       continue;
     }
-    // From here on the secret leaves: another address would not know more.
+    // The secret leaves with this request, so no further address is tried: it would not know more.
     const answer = await ask<Welcome>(address, ca, { ...applicant, secret: token.secret, csr }, clock);
     if ("refused" in answer) return answer;
     const identity: NodeIdentity = { node: applicant.node, key, certificate: answer.certificate, ca };
@@ -122,7 +122,10 @@ export interface Request extends Applicant {
   readonly csr: string;
 }
 
-/** `admit` consumes the token, then answers the certificate and what the new box is to know; or a refusal. */
+/**
+ * Serves requests to join, which need no certificate.
+ * `admit` consumes the token, then answers the certificate and what the new box is to know; or a refusal.
+ */
 export function serveJoin<Welcome>(peers: Pick<Peers, "serve">, admit: (request: Request) => Promise<Answer<Welcome>>): void {
   peers.serve(
     path,

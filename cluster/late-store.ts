@@ -1,4 +1,4 @@
-// A store that may not be there yet, or was lost and comes back: requests meanwhile are told at once that nothing was written.
+// A store that may not be there yet, or was lost and comes back: while it is away, requests fail at once with nothing written.
 import type { ReadMarks } from "./read-marks.ts";
 import { type StateStore, StoreUnavailable } from "./store.ts";
 

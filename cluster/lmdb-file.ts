@@ -13,7 +13,7 @@ const mapSize = 8 * 1024 ** 3;
 /** errno of a disk without room: EFBIG, ENOSPC, EDQUOT. LMDB says EIO where the kernel wrote a part ("short write, filesystem full?"). */
 const noRoom = new Set([27, 28, 122]);
 const inputOutputError = 5;
-/** With less than this free, a short write is a full disk; above it, the disk itself failed. A commit writes a few hundred KB. */
+/** Free space below which a short write is a full disk; above it, the disk itself failed. A commit writes a few hundred KB. */
 const littleRoomBytes = 16 * 1024 * 1024;
 
 /** The disk failed, not merely filled up: the file must be looked at again before anything more is written. */
@@ -26,10 +26,10 @@ export interface StoredRecord {
   readonly size: number;
 }
 
-/** A name, and what stands under it from now on; undefined: nothing. */
+/** A record's name and its new content; undefined deletes it. */
 export type RecordWrite = readonly [name: string, record: Buffer | undefined];
 
-/** View of one moment, whatever is written meanwhile. While it is held, no page of that moment is used anew. */
+/** View of one moment, whatever is written later. While it is held, no page of that moment is used anew. */
 export interface PinnedSnapshot {
   read(name: string): StoredRecord | undefined;
   /** Entries as in {@link LmdbFile.entries}; those that do not match their checksum are reported instead, and left out. */
@@ -37,6 +37,7 @@ export interface PinnedSnapshot {
   release(): void;
 }
 
+/** An open LMDB file. Readers see a write only after `show`. */
 export class LmdbFile {
   #database: RootDatabase<Buffer, string>;
   readonly #path: string;
@@ -71,7 +72,7 @@ export class LmdbFile {
     return record && decodeEntry(record.bytes, record.size);
   }
 
-  /** In byte order of the keys, which is LMDB's own. */
+  /** Lists up to `limit` entries under a prefix, in byte order of the keys, which is LMDB's own. */
   entries(prefix: string, after: string | undefined, limit: number): KeyValue[] {
     const refuse = (key: string): never => {
       throw damaged(entryName(key));
@@ -112,7 +113,7 @@ export class LmdbFile {
     }
   }
 
-  /** Moves everything into a new file, without traces of deleted records. Its caller writes nothing meanwhile. */
+  /** Moves everything into a new file, without traces of deleted records. The caller must not write until it resolves. */
   async rewrite(): Promise<void> {
     const former = { database: this.#database, shown: this.#shown };
     this.#database = await rewritten(this.#database, this.#path);
@@ -191,7 +192,7 @@ export class LmdbFile {
   }
 }
 
-/** A file's name must outlive a power cut as its content does. */
+/** Syncs a directory: a file's name must outlive a power cut as its content does. */
 export function syncDirectory(directory: string): void {
   const entry = openSync(directory, "r");
   fsyncSync(entry);
@@ -208,8 +209,9 @@ const besideOf = (path: string): string => `${path}.new`;
 const copiedAtOnce = 1_000;
 
 /**
- * Copies every record into a new file, which takes the place of the old one, and answers it open: free pages and the gaps of used ones hold what was
- * deleted until they are used again. Nobody writes to the old one meanwhile. Its caller reads from the new one at once, and closes the old one.
+ * Copies every record into a new file, which takes the place of the old one, and answers it open: free pages and the gaps of used ones hold
+ * what was deleted until they are used again. The caller does not write to the old one during the copy, reads from the new one at once, and
+ * closes the old one.
  */
 export async function rewritten(from: RootDatabase<Buffer, string>, path: string): Promise<RootDatabase<Buffer, string>> {
   const beside = besideOf(path);
@@ -235,7 +237,7 @@ export async function rewritten(from: RootDatabase<Buffer, string>, path: string
   }
 }
 
-/** The file, and what LMDB keeps beside it. */
+/** Removes an LMDB file, and what LMDB keeps beside it. */
 export function removeLmdb(path: string): void {
   rmSync(path, { force: true });
   clearReaders(path);
@@ -255,6 +257,7 @@ function roomFor(puts: readonly RecordWrite[]): number {
   return bytes + puts.length * pagesPerRecord * pageBytes;
 }
 
+/** Opens an LMDB file with binary values and UTF-8 keys, without cache or overlapping sync. */
 export function openLmdb(path: string): RootDatabase<Buffer, string> {
   return open<Buffer, string>({
     path,

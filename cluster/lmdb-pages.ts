@@ -5,7 +5,7 @@
 // MDB_node and MDB_ovpage of its mdb.c. package.json pins that version; tests compare both readers.
 import { closeSync, fstatSync, openSync, readSync } from "node:fs";
 
-/** Damage, with its page. */
+/** Damage in an LMDB file, with its page. */
 export class BadPage extends Error {
   override readonly name = "BadPage";
 }

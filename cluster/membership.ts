@@ -51,6 +51,7 @@ const healthyMs = 30_000;
 const caughtUpMs = 180_000;
 const pauseMs = 250;
 
+/** Connects to an etcd to list, add and remove its members. */
 export function openMembership({ patience = { healthy: healthyMs, caughtUp: caughtUpMs }, ...options }: MembershipOptions): Membership {
   return new EtcdMembership(new EtcdClient(options), options.clock, patience);
 }
@@ -164,7 +165,7 @@ class EtcdMembership implements Membership {
 
 const named = (members: readonly WireMember[], name: string): WireMember | undefined => members.find((member) => member.name === name);
 
-/** With the name of the one that has none yet: etcd lets only one at a time learn. */
+/** Peer addresses by member. `name` is for the one that has none yet: etcd lets only one at a time learn. */
 const initial = (members: readonly WireMember[], name: string): Members =>
   Object.fromEntries(members.map((member) => [member.name || name, member.peerURLs[0] ?? ""]));
 

@@ -26,6 +26,7 @@ const usualMs = 10_000;
 /** Less than the other side keeps it: none is closed there amid a request. */
 const keepsMs = 20_000;
 
+/** HTTPS client for other boxes: tries the addresses of a node in turn, and keeps its connections. */
 export class PeerClient {
   readonly #options: AskingOptions;
   #identity: NodeIdentity;

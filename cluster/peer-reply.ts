@@ -30,7 +30,7 @@ interface ReplyOptions {
 const silenceMs = 15_000;
 const longestJson = 16 * 1024 * 1024;
 
-/** Surely did not leave: no connection, or one that was not secured. */
+/** Waits for the reply to a request. A request surely did not leave where there was no connection, or one that was not secured. */
 export async function replyOf(sending: ClientRequest, { clock, timeoutMs, node }: ReplyOptions): Promise<PeerReply> {
   let sent = false;
   sending.once("socket", (socket) => {

@@ -40,7 +40,7 @@ export interface Peers {
   call(node: string, path: string, asked?: PeerRequest): Promise<PeerReply>;
   /** Ends every connection of this node, both ways, at once. */
   cut(node: string): void;
-  /** From the next connection on. */
+  /** Uses a new certificate from the next connection on. */
   renew(identity: NodeIdentity): void;
   close(): Promise<void>;
 }
@@ -77,6 +77,7 @@ const mostOfStranger = 32;
 const longestBody = 4 * 1024 * 1024;
 const tellStrangersEveryMs = 60_000;
 
+/** Starts the listener for other boxes, with the client that calls them. */
 export async function openPeers(options: PeersOptions): Promise<Peers> {
   const peers = new HttpsPeers(options);
   await peers.listen();
@@ -211,7 +212,7 @@ class HttpsPeers implements Peers {
     const from = addressOf(socket);
     const [path = "", search = ""] = (asked.url ?? "").slice(1).split("?", 2);
     const route = this.#routes.get(path);
-    // Asked with every request: a box may be removed while its connection stands.
+    // Checked with every request: a box may be removed while its connection is open.
     const node = this.#nodeOf(socket);
     if (node === undefined && route?.open !== true) {
       this.#tell(from, "a stranger was turned away", strangeness(socket));

@@ -37,6 +37,7 @@ const writtenAt = 1_795_737_600_000;
 
 /** Name that only voters have in their certificates, and that etcd asks for. */
 export const votersName = "voters.quoin.internal";
+/** DNS name of a node in its certificate. */
 export const nameOf = (node: string): string => `${node.toLowerCase()}.quoin.internal`;
 
 const algorithm = { name: "ECDSA", namedCurve: "P-256", hash: "SHA-256" } as const;
@@ -52,6 +53,7 @@ const when = ({ now }: SigningTools, notBefore = 0): number => Math.max(now(), w
 /** Above 0 in its first byte, as a serial number must be. */
 const serial = ({ random }: SigningTools): string => `01${Buffer.from(random(15)).toString("hex")}`;
 
+/** Makes the key and the self-signed certificate of a cluster's authority. */
 export async function makeCa(name: string, tools: SigningTools): Promise<KeyAndCertificate> {
   const x509 = await library();
   const keys = await webcrypto.subtle.generateKey(algorithm, true, ["sign", "verify"]);
@@ -71,7 +73,7 @@ export async function makeCa(name: string, tools: SigningTools): Promise<KeyAndC
   return { key: await pemOf(keys.privateKey), certificate: certificate.toString("pem") };
 }
 
-/** A key of its own, and the request to sign it, which says nothing else. */
+/** Makes a node's key, and the request to sign it, which says nothing else. */
 export async function makeRequest(): Promise<{ readonly key: string; readonly csr: string }> {
   const x509 = await library();
   const keys = await webcrypto.subtle.generateKey(algorithm, true, ["sign", "verify"]);
@@ -181,7 +183,7 @@ export function isWhole({ node, key, certificate, ca }: NodeIdentity): boolean {
 export const fingerprintOf = (certificate: string): string =>
   new X509Certificate(certificate).fingerprint256.replaceAll(":", "").toLowerCase();
 
-/** A third of the time it was given is left for whatever may go wrong. */
+/** Says whether a certificate is due for renewal: a third of its time is left for whatever may go wrong. */
 export const isDue = (certificate: string, now: number): boolean =>
   now >= new X509Certificate(certificate).validToDate.getTime() - nodeMs / 3;
 

@@ -36,6 +36,7 @@ const headKey = "head";
 /** Not among the keys: theirs begin with k. */
 const headName = "p";
 
+/** The LMDB file of a projection, with the position up to which it follows the store. */
 export class ProjectionFile {
   readonly #path: string;
   readonly #clock: ProjectionClock;
@@ -109,7 +110,7 @@ export class ProjectionFile {
     }
   }
 
-  /** On the disk, and to be read, when it resolves: all of it or nothing. */
+  /** Writes keys and position, all or nothing; they are durable and readable when it resolves. */
   async write(puts: readonly KeyWrite[], position: Position, scope = this.#scope): Promise<void> {
     this.#isWriting = true;
     try {
@@ -142,7 +143,7 @@ export class ProjectionFile {
     this.#scope = scope;
   }
 
-  /** Moves everything into a new file, without traces of deleted records. Its caller writes nothing meanwhile. */
+  /** Moves everything into a new file, without traces of deleted records. The caller must not write until it resolves. */
   async rewrite(): Promise<void> {
     this.#isWriting = true;
     try {

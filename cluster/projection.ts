@@ -21,7 +21,7 @@ export interface Replica extends FollowedProjection {
 export interface ReplicaState {
   /** A feed is being followed now. */
   readonly linked: boolean;
-  /** Box that decides, as last heard. */
+  /** The executor, as last heard. */
   readonly executor?: string;
   /** Reason why no feed is followed. */
   readonly problem?: string;

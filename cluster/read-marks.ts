@@ -1,4 +1,4 @@
-// Remembers at which past revisions a store is being read in several parts, so that its history is not compacted meanwhile.
+// Remembers at which past revisions a store is being read in several parts, so that its history is kept until the read ends.
 import type { Revision } from "./store.ts";
 
 /** Between two parts: a slow line takes some seconds for one. */

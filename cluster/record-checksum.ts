@@ -1,7 +1,7 @@
 // Adds a checksum over name and content to every record in the data file: LMDB has none, and answers flipped bytes in silence.
 //
 // CRC32 (zlib's, about 1 GB/s and built in) finds every burst of up to 32 bits and misses other damage once in 4 billion. It guards against
-// disks, not against forgers: whoever can write the file owns the box anyway.
+// disks, not against forgers: a forger who can write the file owns the box anyway.
 import { crc32 } from "node:zlib";
 
 /** Bytes before the content. */
@@ -14,7 +14,10 @@ export function seal(name: string, record: Buffer): number {
   return sum;
 }
 
-/** `size` is passed because LMDB's reused read buffer is longer than the record in it. */
+/**
+ * Says whether a record has the checksum of its name and content.
+ * `size` is passed because LMDB's reused read buffer is longer than the record in it.
+ */
 export const isIntact = (name: string, record: Uint8Array, size: number): boolean =>
   size >= headerBytes && sumOf(record) === checksum(name, record, size);
 

@@ -39,8 +39,9 @@ export const emptySummary: Summary = {
   versionsDigest: 0,
 };
 
+/** Name of the record that holds a key's current value. */
 export const entryName = (key: string): string => `k${key}`;
-/** 16 digits: every safe integer, in order. */
+/** Name of a revision's history record, with 16 digits: every safe integer sorts in order. */
 export const versionName = (revision: Revision): string => `h${String(revision).padStart(16, "0")}`;
 export const summaryName = "s";
 
@@ -48,6 +49,7 @@ export const summaryName = "s";
 const revisionBytes = 6;
 const valueStart = headerBytes + revisionBytes;
 
+/** Encodes a key's revision and value as a record, and answers its checksum too. */
 export function encodeEntry(key: string, value: string, revision: Revision): { readonly record: Buffer; readonly sum: number } {
   const record = Buffer.allocUnsafe(valueStart + Buffer.byteLength(value));
   record.writeUIntLE(revision, headerBytes, revisionBytes);
@@ -55,19 +57,20 @@ export function encodeEntry(key: string, value: string, revision: Revision): { r
   return { record, sum: seal(entryName(key), record) };
 }
 
+/** Decodes a key's value, revision and checksum from its record. */
 export const decodeEntry = (record: Buffer, size: number): Entry => ({
   value: record.toString("utf8", valueStart, size),
   revision: record.readUIntLE(headerBytes, revisionBytes),
   sum: sumOf(record),
 });
 
-/** In place of a length: no value. */
+/** Length that marks an absent value. */
 const absent = 0xffff_ffff;
 const changeHeader = 4 + 4 + revisionBytes + 4;
 
 const sizeOf = (text: string | undefined): number => (text === undefined ? 0 : Buffer.byteLength(text));
 
-/** Per change: lengths of key, value and former value, the former revision, then the three texts. */
+/** Encodes a history record. Per change: lengths of key, value and former value, the former revision, then the three texts. */
 export function encodeVersion(revision: Revision, changes: readonly KeyChange[]): Buffer {
   let size = headerBytes;
   for (const { key, value, before } of changes) size += changeHeader + Buffer.byteLength(key) + sizeOf(value) + sizeOf(before?.value);
@@ -88,6 +91,7 @@ export function encodeVersion(revision: Revision, changes: readonly KeyChange[])
   return record;
 }
 
+/** Decodes a history record: the keys that one revision changed, each with its former value. */
 export function decodeVersion(record: Buffer, size: number): KeyChange[] {
   const changes: KeyChange[] = [];
   let at = headerBytes;
@@ -109,7 +113,9 @@ export function decodeVersion(record: Buffer, size: number): KeyChange[] {
   return changes;
 }
 
+/** Encodes the store's summary as a record with a checksum. */
 export const encodeSummary = (summary: Summary): Buffer => encodeDocument(summaryName, summary);
+/** Decodes the store's summary from its record. */
 export const decodeSummary = (record: Buffer, size: number): Summary => decodeDocument(record, size) as Summary;
 
 /** Head of a copy of a store: its revision and contents, written in the same transaction. */
@@ -122,6 +128,7 @@ export interface CopyHead {
 }
 
 export const copyHeadName = "p";
+/** Decodes the head record of a projection's file. */
 export const decodeHead = (record: Buffer, size: number): CopyHead => decodeDocument(record, size) as CopyHead;
 
 function encodeDocument(name: string, content: object): Buffer {

@@ -22,7 +22,7 @@ const parent = process.ppid;
 function eachRecord(file: string, visit: (name: string, record: Buffer) => void): void {
   let records = 0;
   walkPages(file, (nameBytes, record) => {
-    // In a process group of its own nothing else ends it when the box is killed.
+    // Ends with its parent: in a process group of its own, nothing else ends this process when the box is killed.
     if (++records % lookEvery === 0 && process.ppid !== parent) process.exit(1);
     const name = nameBytes.toString("utf8");
     if (!isIntact(name, record, record.length)) throw new BadPage(`the record ${shown(name)} does not match its checksum`);

@@ -1,7 +1,7 @@
 // The file of this box's etcd: its size, its alarms, and giving back what was compacted.
 import type { EtcdClient } from "./etcd-client.ts";
 
-/** In bytes. */
+/** Sizes of an etcd's file, in bytes. */
 export interface StoreSize {
   /** Size of the file in bytes; it counts against the limit. */
   readonly file: number;
@@ -16,7 +16,7 @@ export interface StoreFile {
   size(): StoreSize | undefined;
   /** Looks now. `full`: a member of the cluster has reached its limit, and all refuse what would be written. */
   look(): Promise<StoreSize & { readonly full: boolean }>;
-  /** This member answers nothing meanwhile, for a second or more. Answers its size then. */
+  /** Gives free room back to the disk, and answers the size then. This member answers nothing while it runs, for a second or more. */
   defragment(): Promise<StoreSize>;
   /** Lets the members accept writes again. One that has no room raises its alarm anew. */
   reopen(): Promise<void>;
@@ -25,6 +25,7 @@ export interface StoreFile {
 /** etcd's number for "no space" (rpc.proto, AlarmType). */
 const noSpace = 1;
 
+/** Gives access to the file of the etcd behind `client`; `limit` is its quota in bytes. */
 export function storeFile(client: EtcdClient, limit: number): StoreFile {
   let size: StoreSize | undefined;
   const look = async (): Promise<StoreSize & { full: boolean }> => {

@@ -22,7 +22,7 @@ const perTransaction = storeLimits.operations / 2;
 const bytesPerTransaction = 512 * 1024;
 
 /**
- * Moves the data of a box that worked alone into a fresh etcd. `from` must not be written meanwhile; otherwise this throws. Until the
+ * Moves the data of a box that worked alone into a fresh etcd. `from` must not be written during the move; otherwise this throws. Until the
  * caller has durably switched, `from` is the truth, and the move is repeated with another fresh etcd whatever ended it. {@link copyStore}
  * says what begins anew with the revisions.
  */
@@ -77,7 +77,7 @@ export async function copyStore(
   return given;
 }
 
-/** Writes in as few transactions as a store takes. Throws TypeError where something stands already. */
+/** Fills an empty store, in as few transactions as it takes. Throws TypeError where the store holds keys already. */
 export async function fill(
   store: Pick<StateStore, "commit" | "status">,
   items: AsyncIterable<Item> | Iterable<Item>,

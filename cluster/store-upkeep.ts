@@ -46,6 +46,7 @@ const isTight = ({ file, limit }: StoreSize): boolean => file >= limit / 2;
 const isLoose = ({ file, used }: StoreSize): boolean => file >= leastBytes && used <= file / 2;
 const hasRoom = ({ file, limit }: StoreSize): boolean => file <= limit * 0.9;
 
+/** Compacts and defragments the cluster's store, one step at each `look`. */
 export class StoreUpkeep {
   readonly #parts: StoreUpkeepParts;
   readonly #horizon = new HistoryHorizon();

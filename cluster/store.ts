@@ -16,7 +16,7 @@ export interface Compare {
   readonly revision: Revision;
 }
 
-/** `value` undefined deletes. A key stands at most once in a transaction. */
+/** One write of a transaction; `value` undefined deletes. A transaction writes a key at most once. */
 export interface Write {
   readonly key: string;
   readonly value: string | undefined;
@@ -71,16 +71,17 @@ export interface StateStore {
   close(): Promise<void>;
 }
 
-/** Nothing was written. */
+/** The store cannot serve the request now; nothing was written. */
 export class StoreUnavailable extends Error {
   override readonly name = "Unavailable";
 }
 
-/** Written or not: ask again under the same compares, never assume. */
+/** A transaction may or may not have been written: ask again under the same compares, never assume. */
 export class AmbiguousOutcome extends Error {
   override readonly name = "Ambiguous";
 }
 
+/** The requested revision is no longer in the history; `compacted` is the oldest that is. */
 export class RevisionCompacted extends Error {
   override readonly name = "Compacted";
   readonly compacted: Revision;
@@ -113,10 +114,10 @@ export const storeLimits = {
   operations: 512,
 } as const;
 
-/** Reads that never wait: the box's own copy of the keys. Deciding and asking both stand on it. */
+/** Reads that never wait: the box's own copy of the keys. Commands and queries both read from it. */
 export interface Projection {
   get(key: string): { readonly value: string; readonly revision: Revision } | undefined;
-  /** In byte order. */
+  /** Lists the keys under a prefix, in byte order. */
   scan(prefix: string, options?: { after?: string; limit?: number }): Iterable<KeyValue>;
   readonly revision: Revision;
 }

@@ -16,12 +16,13 @@ const mark = "quoin1";
 /** 128 bits. */
 export const secretBytes = 16;
 
+/** Encodes a join token as one line, with a checksum against mistakes in copying. */
 export function writeToken({ addresses, pin, secret, until }: Token): string {
   const body = Buffer.from(JSON.stringify([addresses, pin, secret, until])).toString("base64url");
   return `${mark}.${body}.${sumOf(body)}`;
 }
 
-/** undefined: it was altered, cut or is none. */
+/** Decodes a join token; undefined: it was altered, cut or is none. */
 export function readToken(text: string): Token | undefined {
   const [start, body = "", sum, ...more] = text.trim().split(".");
   if (start !== mark || sum !== sumOf(body) || more.length > 0) return undefined;

@@ -4,7 +4,7 @@ import type { KeyValue, Revision, Transaction } from "./store.ts";
 /** Values of the keys that the transaction writes, in its order. */
 type CurrentValues = readonly (KeyValue | undefined)[];
 
-/** The revision at which all its writes stand together, or undefined. */
+/** Finds the one revision at which the store holds all writes of a transaction; undefined: there is none. */
 export function appliedAt({ writes }: Pick<Transaction, "writes">, found: CurrentValues): Revision | undefined {
   let revision: Revision | undefined;
   for (const [i, { value }] of writes.entries()) {
@@ -16,8 +16,8 @@ export function appliedAt({ writes }: Pick<Transaction, "writes">, found: Curren
 }
 
 /**
- * True: a key that it changes is still as old as the transaction compared it to be. A key that was compared as absent proves nothing: another
- * transaction may have deleted it since.
+ * Says whether a transaction provably failed: a key that it changes is still as old as the transaction compared it to be.
+ * A key that was compared as absent proves nothing: another transaction may have deleted it since.
  */
 export function isSurelyNotApplied({ compares, writes }: Pick<Transaction, "compares" | "writes">, found: CurrentValues): boolean {
   const compared = new Map(compares.map(({ key, revision }) => [key, revision]));

@@ -33,6 +33,7 @@ export interface RunningVoter {
 const leaderEveryMs = 300;
 const sizeEveryMs = 10_000;
 
+/** Starts a voter's etcd. The answer comes at once; its store refuses requests until etcd serves. */
 export function startVoter(options: VoterOptions): RunningVoter {
   const { member, clock } = options;
   const process = runEtcd(options);

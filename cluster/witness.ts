@@ -11,6 +11,7 @@ export interface Witness {
   close(): void;
 }
 
+/** Opens the witness file for writing, and creates it where it is missing. */
 export function openWitness(file: string): Witness {
   closeSync(openSync(file, "a"));
   const fd = openSync(file, "r+");
@@ -30,7 +31,7 @@ export function openWitness(file: string): Witness {
   };
 }
 
-/** undefined: none, or unreadable; then the file's own checks must do. */
+/** Reads the revision in a witness file; undefined: none, or unreadable, and the data file's own checks must do. */
 export function readWitness(file: string): number | undefined {
   let record: Buffer;
   try {
