@@ -43,7 +43,7 @@ export function formsOf(text: string, isKnown: (number: string) => boolean): rea
 
 const shortens = ({ cutStart, cutEnd, keepBits }: CardForm): boolean => [cutStart, cutEnd, keepBits].some((cut) => cut !== undefined);
 
-/** From the simplest to the rarest. */
+/** Lists the forms to try, from the simplest to the rarest. */
 function* usualForms(text: string): Iterable<CardForm> {
   yield { written: "text" };
   yield* numbersIn({});

@@ -39,6 +39,7 @@ const unreadable: CardNumberResult = { dropped: "unreadable" };
 
 const patterns = { hex: /^[0-9A-F]+$/, decimal: /^[0-9]+$/, facility: /^[0-9]{6,8}$/, text: /^[0-9A-Z]+$/ } as const;
 
+/** Turns a reader's text into a card's number by its rules, or says why it is dropped: unreadable, or a payment card. */
 export function readCard(text: string, rules: CardRules): CardNumberResult {
   if (rules.magnetic && looksLikePaymentCard(text)) return { dropped: "payment-card" };
   // 04:A1:B2:C3, 04-A1-B2-C3 and "04 A1 B2 C3" are one number.

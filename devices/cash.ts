@@ -39,6 +39,6 @@ export interface Hopper {
   readonly cents: number;
   /** Number of coins that it gave in its life. */
   given(): Promise<number>;
-  /** Gives so many coins, or as many as it has. Resolves when it stands still. */
+  /** Gives so many coins, or as many as it has. Resolves when it has stopped. */
   give(coins: number): Promise<void>;
 }

@@ -26,6 +26,6 @@ export interface VendingReports {
 }
 
 export interface VendingControls {
-  /** Shows the machine a person with this credit; 0: nobody. */
+  /** Shows the machine a user with this credit; 0: no user. */
   present(cents: number): Promise<void>;
 }

@@ -23,6 +23,7 @@ const steadyMs = 2_000;
 /** Opening takes milliseconds. One that does not end cannot be ended either, but must be told. */
 const openMs = 5_000;
 
+/** One device of the settings with its condition; it is opened again after each loss. */
 export class SupervisedDevice {
   readonly hand: SimulatedHand = createHand();
   readonly #parts: SupervisedParts;

@@ -5,7 +5,10 @@ import { DeviceFault } from "./faults.ts";
 import type { PlannedDevice } from "./plan.ts";
 import type { FoundPort } from "./transport/port.ts";
 
-/** `at`: where the port of the settings leads now, if they name one. Throws DeviceFault absent, ambiguous. */
+/**
+ * Picks the one device that is meant. `at`: where the port of the settings leads now, if they name one.
+ * Throws DeviceFault absent, ambiguous.
+ */
 export function choose<F extends FoundPort & { readonly keyboard?: boolean }>(
   found: readonly F[],
   place: DeviceLocation,

@@ -8,6 +8,7 @@ export type DeviceFaultCode =
   | "gone" // it was open and is no longer there
   | "broken"; // it is there and does not do what it should; detail is the system's or the library's own message
 
+/** An error of a device, with its code, a detail, and the Debian package that it lacks, if any. */
 export class DeviceFault extends Error {
   override readonly name = "DeviceFault";
   readonly code: DeviceFaultCode;
@@ -23,7 +24,7 @@ export class DeviceFault extends Error {
   }
 }
 
-/** A missing device may come; for the others hands are needed. */
+/** Says whether a fault only means a missing device, which may come; for the others hands are needed. */
 export const isAbsence = (fault: DeviceFault): boolean => fault.code === "absent" || fault.code === "gone";
 
 /** Makes a fault of anything that was thrown. Messages of libraries are not interpreted: their errors carry no code. */

@@ -27,6 +27,7 @@ export interface LocatedDevice {
   readonly gone: (fault: DeviceFault) => void;
 }
 
+/** Creates, for each kind of transport, the function that finds this device's port. */
 export function locator({ place, driver, transports, timers, hand, gone }: LocatedDevice): LocatePorts {
   const at = async (): Promise<string | undefined> => (place.port === undefined ? undefined : currentPath(place.port));
   return {

@@ -25,6 +25,7 @@ export interface Plan {
   readonly problems: readonly PlanProblem[];
 }
 
+/** Checks each device against its driver and those before it, and answers the usable ones and the problems. */
 export function planDevices(wanted: readonly NamedDevice[], { simulated }: { readonly simulated: boolean }): Plan {
   const drivers = driversOf({ simulated });
   const devices: PlannedDevice[] = [];

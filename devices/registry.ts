@@ -20,6 +20,6 @@ const real: readonly Driver[] = [
 ];
 const simulated: readonly Driver[] = [simulatedReader, simulatedKeypad, simulatedCoins, simulatedDispenser];
 
-/** Simulated ones exist only where the settings switch them on. */
+/** Lists the drivers; simulated ones exist only where the settings switch them on. */
 export const driversOf = (settings: { readonly simulated: boolean }): readonly Driver[] =>
   settings.simulated ? [...real, ...simulated] : real;

@@ -28,7 +28,7 @@ const neededPackages = "libudev1 libusb-1.0-0";
 
 type Library = Pick<typeof nodeHid, "HIDAsync" | "devicesAsync" | "getHidapiVersion">;
 
-/** Throws DeviceFault library-missing. */
+/** Loads node-hid with its native part. Throws DeviceFault library-missing. */
 export async function loadHid(load: () => Promise<Library> = () => import("node-hid")): Promise<Hid> {
   const library = await load().catch((cause: unknown) => {
     throw new DeviceFault("library-missing", "node-hid", { cause });

@@ -17,4 +17,5 @@ const models: readonly [IoModel, ...IoModel[]] = [
   { name: "e1214", unit: 1, counters: 0x10, inputs: 0, outputs: 0 },
 ];
 
+/** Finds a model by its name; the first model where the name is unknown. */
 export const modelOf = (name: string): IoModel => models.find((model) => model.name === name) ?? models[0];

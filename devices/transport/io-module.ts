@@ -24,7 +24,10 @@ function whole<T>(data: readonly T[], length: number): readonly T[] {
   return data.slice(0, length);
 }
 
-/** `address`: `host[:port][/model]`; the port is 502 unless given. Connects with the first question, and anew after a fault. */
+/**
+ * Opens the module at `address`: `host[:port][/model]`; the port is 502 unless given.
+ * Connects with the first question, and anew after a fault.
+ */
 export function openIoModule(address: string, closed: ClosedAddresses): IoModule {
   const { host, port, model } = placeOf(address);
   let client: ModbusClient | undefined;

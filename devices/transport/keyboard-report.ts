@@ -25,7 +25,7 @@ export interface KeyReportChange {
   readonly presses: readonly KeyPress[];
 }
 
-/** A key that stays down is pressed once; pressed again only after a report without it. */
+/** Finds the keys that a report presses anew. One that stays down is pressed again only after a report without it. */
 export function pressed(before: PressedKeys, report: Uint8Array): KeyReportChange {
   const boot = bootReport(report);
   if (boot === undefined) return { down: before, presses: [] };

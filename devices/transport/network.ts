@@ -13,6 +13,7 @@ export interface Network {
 const askAfterMs = 10_000;
 const connectMs = 4_000;
 
+/** Creates the transport for readers on the network; `closed` names the addresses that it must not reach. */
 export const openNetwork = (closed: ClosedAddresses): Network => ({
   open: async (address, heard, gone) => {
     const { host, port } = placeOf(address);
@@ -49,7 +50,7 @@ export const openNetwork = (closed: ClosedAddresses): Network => ({
   },
 });
 
-/** Host and port of `host:port`; an IPv6 address stands in brackets. */
+/** Host and port of `host:port`; an IPv6 address is written in brackets. */
 function placeOf(address: string): { readonly host: string; readonly port: number } {
   const { hostname, port } = new URL(`tcp://${address}`);
   return { host: hostname.replace(/^\[|\]$/g, ""), port: Number(port) };

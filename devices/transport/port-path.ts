@@ -6,7 +6,7 @@ import { DeviceFault, deviceFault } from "../faults.ts";
 /** Given out anew at every plugging in: the reader of one terminal becomes that of another. */
 const passing = /^\/dev\/(ttyUSB|ttyACM|hidraw)\d+$/;
 
-/** undefined: a name to keep. Otherwise the folder where lasting ones stand. */
+/** Finds the folder with lasting names for a port whose own name changes; undefined: a name to keep. */
 export const lastingNames = (port: string): string | undefined => {
   const found = passing.exec(port)?.[1];
   return found === undefined ? undefined : found === "hidraw" ? "/dev/quoin/by-path" : "/dev/serial/by-id";
@@ -16,7 +16,10 @@ export const lastingNames = (port: string): string | undefined => {
 export const currentPath = (port: string): Promise<string> =>
   realpath(port).catch((cause: unknown) => Promise.reject(notThere(port, cause)));
 
-/** Before a library opens it: libraries say what went wrong in words of their own only. Throws DeviceFault. */
+/**
+ * Checks that a path may be read and written before a library opens it: libraries say what went wrong in words of their own only.
+ * Throws DeviceFault.
+ */
 export async function mustOpen(path: string): Promise<void> {
   await access(path, constants.R_OK | constants.W_OK).catch((cause: unknown) => Promise.reject(notThere(path, cause)));
 }

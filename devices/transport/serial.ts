@@ -19,7 +19,7 @@ const lookAfterMs = 2_000;
 
 type Library = Pick<typeof serialport, "SerialPort">;
 
-/** Throws DeviceFault library-missing. */
+/** Loads serialport. Throws DeviceFault library-missing. */
 export async function loadSerial(timers: Timers, load: () => Promise<Library> = () => import("serialport")): Promise<Serial> {
   const library = await load().catch((cause: unknown) => {
     throw new DeviceFault("library-missing", "serialport", { cause });

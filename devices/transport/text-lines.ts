@@ -14,7 +14,7 @@ export const emptyLine: Line = { text: "", at: 0, spoilt: false };
 export const mostCharacters = 128;
 
 /** A reader writes its line at once; at 1200 baud, the slowest in use, 128 characters take 1.1 s, but never a pause of this length.
- *  What lies longer is noise or the beginning of a card pulled away, and must not stand before the next one. */
+ *  What lies longer is noise or the beginning of a card pulled away, and must not be joined to the next one. */
 export const silenceMs = 500;
 
 const [lineFeed, carriageReturn, startOfText, endOfText] = [0x0a, 0x0d, 0x02, 0x03];
@@ -23,11 +23,11 @@ const nothing = 0x00;
 
 export interface DecodedLines {
   readonly line: Line;
-  /** Whole lines; undefined stands for one that was spoilt. */
+  /** Whole lines; undefined in place of one that was spoilt. */
   readonly lines: readonly (string | undefined)[];
 }
 
-/** CR, LF, both, or ETX end a line; STX begins one anew. Empty lines are no lines. */
+/** Splits a reader's bytes into lines. CR, LF, both, or ETX end a line; STX begins one anew. Empty lines are no lines. */
 export function hear(line: Line, bytes: Uint8Array, now: number): DecodedLines {
   let { text, spoilt } = now - line.at > silenceMs ? emptyLine : line;
   const lines: (string | undefined)[] = [];

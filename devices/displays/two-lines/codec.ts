@@ -15,7 +15,7 @@ export const beginning: Readonly<Record<DisplayCommands, Uint8Array>> = {
   "matrix-orbital": Uint8Array.of(0xfe, 0x58, 0xfe, 0x4b, 0xfe, 0x54, 0xfe, 0x42, 0),
 };
 
-/** Whole lines, padded: what stood there before is overwritten without a flicker. */
+/** Encodes both lines for a display, padded: the former text is overwritten without a flicker. */
 export function written(lines: readonly [string, string], columns: number, commands: DisplayCommands): Uint8Array {
   return Uint8Array.from(
     lines.flatMap((text, at) => [...starts[commands](at + 1), ...[...plainLetters(text).slice(0, columns).padEnd(columns)].map(codeOf)]),
@@ -29,7 +29,7 @@ const instead: Readonly<Record<string, string>> = {
   ...{ œ: "oe", Œ: "OE", æ: "ae", Æ: "AE", ß: "ss", ø: "o", Ø: "O", "›": ">", "→": ">", "×": "x" },
 };
 
-/** Code pages differ from maker to maker; the letters of ASCII are the same everywhere. */
+/** Reduces a text to ASCII, whose letters are the same everywhere: code pages differ from maker to maker. */
 export const plainLetters = (text: string): string =>
   text
     .normalize("NFKD")

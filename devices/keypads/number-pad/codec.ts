@@ -7,7 +7,10 @@ export interface DecodedKeys {
   readonly keys: readonly PadKey[];
 }
 
-/** A pad's 00 key is two presses of 0, and arrives as such. Keys that mean nothing at a terminal are no keys. */
+/**
+ * Reads the keys that one report presses. A pad's 00 key is two presses of 0, and arrives as such.
+ * Keys that mean nothing at a terminal are no keys.
+ */
 export function keysOf(before: PressedKeys, report: Uint8Array): DecodedKeys {
   const { down, presses } = pressed(before, report);
   return { down, keys: presses.flatMap((press) => padKey(press) ?? []) };

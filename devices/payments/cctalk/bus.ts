@@ -17,6 +17,7 @@ const [busyMs, restMs] = [200, 50];
 /** Headers of answers; any other says that the device is busy. */
 const [done, refused] = [0, 5];
 
+/** Asks the devices on one ccTalk line, each question after the one before. */
 export class Bus {
   readonly #timers: Timers;
   readonly #write: (bytes: Uint8Array) => Promise<void>;

@@ -15,6 +15,7 @@ export const host = 1;
 /** Bytes around the data of a frame. */
 const around = 5;
 
+/** Encodes a frame with a simple checksum, or with a CRC whose low byte takes the place of the sender. */
 export function encode({ to, header, data }: Frame, check: Check, from = host): Uint8Array {
   const frame = Uint8Array.from([to, data.length, from, header, ...data, 0]);
   if (check === "sum") frame[frame.length - 1] = -sumOf(frame) & 0xff;
@@ -80,12 +81,15 @@ export function eventsSince(last: number, { counter, events }: EventReply): read
 /** Events in the memory of a device that forgot some, or was without power, oldest first. All are new: a start empties the memory. */
 export const eventsLeft = ({ counter, events }: EventReply): readonly MoneyEvent[] => (counter === 0 ? [] : events.toReversed());
 
-/** `EU200A` is the coin of 200 cents, `EU0010A` the note of 10 euros, where `scale` is 100. undefined: none of this country's. */
+/**
+ * Reads the value in a name: `EU200A` is the coin of 200 cents, `EU0010A` the note of 10 euros, where `scale` is 100. undefined: none of
+ * this country's.
+ */
 export function centsOf(data: Uint8Array, country: string, scale = 1): number | undefined {
   const [, place, digits] = /^([A-Z]{2})(\d{3,4})[A-Z0-9]$/.exec(String.fromCharCode(...data)) ?? [];
   const cents = Number(digits) * scale;
   return place === country && Number.isSafeInteger(cents) && cents > 0 ? cents : undefined;
 }
 
-/** Numbers are sent with their low byte first. */
+/** Reads a number, which ccTalk sends with its low byte first. */
 export const numberIn = (data: Uint8Array): number => data.reduceRight((sum, byte) => sum * 256 + byte, 0);

@@ -35,6 +35,7 @@ interface Opening {
   readonly timers: Timers;
 }
 
+/** Opens the line at 9600 baud, and on it the devices that the options name. */
 export async function openCctalk({ port, options, report, timers }: Opening): Promise<Closable> {
   const { acceptor, validator, validatorCheck, hoppers, country } = options;
   const line = await port.open({ baudRate: 9600, dataBits: 8, parity: "none", stopBits: 1 }, (bytes) => bus.hear(bytes));

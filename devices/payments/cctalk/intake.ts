@@ -48,6 +48,7 @@ export interface IntakeParts {
   readonly backAsked: () => void;
 }
 
+/** A coin acceptor or bill validator, with the value of each of its coins or notes. */
 export class Intake {
   readonly #parts: IntakeParts;
   /** Cents by place; 0: not taken. */
@@ -58,7 +59,7 @@ export class Intake {
     this.#parts = parts;
   }
 
-  /** Closes the slot, reads what the device takes, and reports what fell in while nobody listened. Throws DeviceFault. */
+  /** Closes the slot, reads what the device takes, and reports what fell in while the box did not listen. Throws DeviceFault. */
   async begin(): Promise<void> {
     const { bus, at, kind, timers } = this.#parts;
     await bus.ask(at, commands.admit, [0]);
@@ -100,7 +101,7 @@ export class Intake {
 
   async #admit(open: boolean): Promise<void> {
     const { bus, at, taken } = this.#parts;
-    // Before a coin can fall in: should the device lose its power meanwhile, one may be missing.
+    // The opening is recorded before a coin can fall in: should the device lose its power while it is open, one may be missing.
     if (open && this.#counter("open") !== 1) await taken({ position: this.#position({ open: 1 }), amounts: [] });
     await bus.ask(at, commands.admit, [Number(open)]);
   }

@@ -51,7 +51,7 @@ export const mdbCardTerminal = defineDriver({
         const told = await answer(`D,REQ,${written(cents)},1`, ({ is }) => is === "approved" || is === "denied", options.cardMs);
         if (told?.is === "approved" && told.cents === cents) return true;
         asked = 0;
-        // Another amount than the one that was asked for, or nobody in time.
+        // Another amount than the one that was asked for, or no card in time.
         if (told?.is !== "denied") await answer("D,END,-1", ({ is }) => is === "idle");
         return false;
       },

@@ -16,12 +16,13 @@ export function hear({ text }: LineBuffer, bytes: Uint8Array): { readonly line: 
   return { line: { text: rest.length > longest ? "" : rest }, lines: lines.filter((line) => line !== "" && line.length <= longest) };
 }
 
-/** "1.00", "1.5" or "12": euros with at most two decimals. undefined: no amount. */
+/** Reads "1.00", "1.5" or "12", euros with at most two decimals, as cents. undefined: no amount. */
 export function centsIn(text: string | undefined): number | undefined {
   const [, units, decimals = ""] = /^(\d{1,5})(?:\.(\d{1,2}))?$/.exec(text ?? "") ?? [];
   return units === undefined ? undefined : Number(units) * 100 + Number(decimals.padEnd(2, "0"));
 }
 
+/** Writes cents as the adapter wants an amount: 150 is `1.50`. */
 export const written = (cents: number): string => `${Math.floor(cents / 100)}.${String(cents % 100).padStart(2, "0")}`;
 
 /** Report of the adapter as a machine that drives a card reader. */
@@ -29,6 +30,7 @@ export type ReaderLine =
   | { readonly is: "reset" | "found" | "idle" | "waiting" | "denied" | "off" }
   | { readonly is: "approved"; readonly cents: number };
 
+/** Parses the adapter's report on a card reader; undefined: any other line. */
 export function readerLine(line: string): ReaderLine | undefined {
   const [side, word, state, result, amount] = line.split(",");
   if (side !== "d" || word !== "STATUS") return undefined;
@@ -42,11 +44,12 @@ export function readerLine(line: string): ReaderLine | undefined {
   return result === "1" && cents !== undefined ? { is: "approved", cents } : { is: "denied" };
 }
 
-/** Report of the adapter as a card reader on somebody's machine. */
+/** Report of the adapter as a card reader on a vending machine. */
 export type MachineLine =
   | { readonly is: "enabled" | "disabled" | "out" | "failed" }
   | { readonly is: "asked"; readonly cents: number; readonly item: string };
 
+/** Parses the adapter's report on a vending machine; undefined: any other line. */
 export function machineLine(line: string): MachineLine | undefined {
   const [side, word, state, amount, item = ""] = line.split(",");
   if (side !== "c") return undefined;

@@ -18,11 +18,11 @@ export const mostCharacters = 128;
 
 export interface TypedTexts {
   readonly typing: TypingState;
-  /** Whole texts; undefined stands for one that was spoilt. */
+  /** Whole texts; undefined in place of one that was spoilt. */
   readonly texts: readonly (string | undefined)[];
 }
 
-/** Enter and Tab end a text. */
+/** Adds the key presses of one report to the text so far; Enter and Tab end a text. */
 export function type(before: TypingState, report: Uint8Array, layout: Layout): TypedTexts {
   const { down, presses } = pressed(before.down, report);
   let { text, spoilt } = before;
@@ -41,7 +41,7 @@ export function type(before: TypingState, report: Uint8Array, layout: Layout): T
   return { typing: { down, text, spoilt }, texts };
 }
 
-/** Readers that end with no key end with silence. */
+/** Ends the text after a silence, for readers that end it with no key. */
 export const fallSilent = ({ down, text, spoilt }: TypingState): TypedTexts => ({
   typing: { down, text: "", spoilt: false },
   texts: spoilt ? [undefined] : text === "" ? [] : [text],
@@ -54,15 +54,15 @@ const ends: ReadonlySet<number> = new Set([0x28, 0x58, 0x2b]);
 /** Some readers switch caps lock or num lock around a number. */
 const locks: ReadonlySet<number> = new Set([0x39, 0x47, 0x53]);
 
-/** From usage 0x04 on. French keyboards exchange a and q, z and w; their m stands elsewhere. */
+/** Letters from usage 0x04 on. French keyboards exchange a and q, z and w; their m is elsewhere. */
 const letters: Readonly<Record<Layout, string>> = { us: "ABCDEFGHIJKLMNOPQRSTUVWXYZ", fr: "QBCDEFGHIJKL,NOPARSTUVZXYW" };
-/** From usage 0x1e on. French digits are the shifted row. */
+/** Digits from usage 0x1e on. French digits are the shifted row. */
 const digits = "1234567890";
 const signs: Readonly<Record<Layout, Readonly<Record<string, string>>>> = {
   us: { "2c": " ", "2d": "-", s22: "%", s23: "^", "2e": "=", s2e: "+", "33": ";", s33: ":", "37": ".", "38": "/", s38: "?" },
   fr: { "2c": " ", "23": "-", s34: "%", "2e": "=", s2e: "+", "36": ";", "37": ":", s36: ".", s37: "/", s10: "?", "33": "M", s33: "M" },
 };
-/** From usage 0x54 on: the number pad, which is the same everywhere. */
+/** Keys from usage 0x54 on: the number pad, which is the same everywhere. */
 const pad = "/*-+\n1234567890.";
 
 function letterOf({ usage, shift }: KeyPress, layout: Layout): string | undefined {

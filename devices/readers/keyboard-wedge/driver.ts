@@ -5,7 +5,7 @@ import { readerOptions } from "../../card-options.ts";
 import { defineDriver } from "../../define.ts";
 import { fallSilent, isUnderWay, nothingTyped, type, type TypedTexts } from "./codec.ts";
 
-/** After a moment in which the process did nothing, timers run before the reports that came meanwhile: give those their turn first. */
+/** After a moment in which the process did nothing, timers run before the reports that came during it: give those their turn first. */
 const lastChanceMs = 1;
 
 export const keyboardWedge = defineDriver({
