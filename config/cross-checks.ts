@@ -4,7 +4,7 @@ import type { Config } from "./schema.ts";
 import { sizeText } from "./values.ts";
 import type { Path } from "./walk.ts";
 
-/** `placeOf`: the file in which a setting stands, or would. */
+/** Lists the problems between settings. `placeOf`: the file that holds a setting, or would. */
 export function acrossSettings(config: Config, placeOf: (path: Path) => SettingsSource): ConfigProblem[] {
   return [...spoolLimits(config.spool, placeOf), ...snmpUser(config.snmp, placeOf), ...terminals(config, placeOf)];
 }

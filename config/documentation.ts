@@ -7,6 +7,7 @@ import { configSchema } from "./schema.ts";
 import { durationText, sizeText } from "./values.ts";
 import { explained, fieldsOf, itemOf, type Path, pathText } from "./walk.ts";
 
+/** The text of config/SETTINGS.md, in Markdown. */
 export function documentation(): string {
   return `# Settings
 

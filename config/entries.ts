@@ -23,19 +23,22 @@ export interface SettingDescription {
 export const MiB = 1024 ** 2;
 export const GiB = 1024 ** 3;
 
-/** An absent or empty section is one where everything has its default. */
+/** A section of settings; in an absent or empty one everything has its default. */
 export const section = <S extends z.ZodRawShape>(shape: S) => z.preprocess((given) => given ?? {}, z.strictObject(shape));
 
+/** A setting that is a whole number from `least` to `most`; `standard` is its default. */
 export const whole = (least: number, most: number, standard: number, what: string) =>
   z
     .preprocess(wholeOf, z.int().min(least).max(most).default(standard))
     .meta({ what, mustBe: `a whole number from ${least} to ${most}`, example: String(standard), entry: { kind: "whole", least, most } });
 
+/** A setting that is true or false. */
 export const yes = (standard: boolean, what: string) =>
   z
     .preprocess(yesOf, z.boolean().default(standard))
     .meta({ what, mustBe: "true or false", example: String(standard), entry: { kind: "yes" } });
 
+/** A setting that is a time: written with a unit, or as a number of `unit`, in which it is kept. */
 export const duration = (unit: TimeUnit, least: number, most: number, standard: number, what: string) =>
   z.preprocess(durationOf(unit), z.int().min(least).max(most).default(standard)).meta({
     what,
@@ -44,6 +47,7 @@ export const duration = (unit: TimeUnit, least: number, most: number, standard: 
     entry: { kind: "duration", least, most, unit },
   });
 
+/** A setting that is a size: written in bytes or with a unit, and kept in bytes. */
 export const bytes = (least: number, most: number, standard: number, what: string) =>
   z.preprocess(bytesOf, z.int().min(least).max(most).default(standard)).meta({
     what,
@@ -52,12 +56,14 @@ export const bytes = (least: number, most: number, standard: number, what: strin
     entry: { kind: "size", least, most },
   });
 
+/** A setting that is one of some words. */
 export const oneOf = <const V extends readonly [string, ...string[]]>(values: V, standard: V[number], what: string) =>
   z
     .enum(values)
     .default(standard as z.util.NoUndefined<V[number]>)
     .meta({ what, mustBe: `one of ${values.join(", ")}`, example: standard, entry: { kind: "choice", options: values } });
 
+/** A setting that is an address to listen on, as `HOST:PORT`. */
 export const listen = (what: string, example: string) =>
   z
     .string()
@@ -65,7 +71,7 @@ export const listen = (what: string, example: string) =>
     .transform((text) => parseListen(text) as Listen)
     .meta({ what, mustBe: "HOST:PORT, with port 0 for any free one", example, entry: { kind: "address" } });
 
-/** Name, also of printers and queues: it appears in URIs, files and commands. */
+/** A setting that is a name, also of printers and queues: it appears in URIs, files and commands. */
 export const name = (what: string, example: string) =>
   z
     .string()

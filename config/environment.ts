@@ -20,7 +20,7 @@ export interface Environment {
   readonly locale: string;
 }
 
-/** An empty variable is one that is not set. */
+/** Reads the settings that come from the environment; an empty variable counts as not set. */
 export function readEnvironment(variables: Readonly<Record<string, string | undefined>> = process.env): Environment {
   const [data, etcd] = environmentSettings;
   const named = variables[etcd.variable];

@@ -11,7 +11,7 @@ import { at, fieldsOf, type Path, pathText } from "./walk.ts";
 const mostCharacters = 1_000_000;
 /** A file that names no version was written for this one. */
 const firstVersion = 1;
-/** YAML lets a short text stand for an endless one. */
+/** Limit on aliases: with them a short YAML text can expand without end. */
 const mostAliases = 100;
 
 export interface SettingsFile {
@@ -26,7 +26,7 @@ export interface SettingOrigin {
   /** Value as it is in the file. */
   readonly value: unknown;
   readonly file: string;
-  /** From 1. */
+  /** Line number, from 1. */
   readonly line: number;
 }
 
@@ -46,7 +46,7 @@ export function loadConfig(text: string, fileName: string): Config | readonly Co
   return "config" in loaded ? loaded.config : loaded;
 }
 
-/** A setting of a later file wins over the same one of an earlier file. A list is one setting. */
+/** Loads settings files, one over the other: a setting of a later file wins. A list is one setting. */
 export function loadLayers(files: readonly SettingsFile[]): LayeredConfig | readonly ConfigProblem[] {
   const each: Map<string, SettingOrigin>[] = [];
   const places = new Map<string, SettingsSource>();

@@ -3,7 +3,7 @@
 import { type Document, isMap, isSeq } from "yaml";
 import type { Path } from "./walk.ts";
 
-/** `*` stands for each item of a list; in `to`, the same item again. */
+/** Path of settings, in which `*` matches each item of a list; in `to`, the same item again. */
 type Pattern = readonly string[];
 
 export type MigrationStep = { readonly move: Pattern; readonly to: Pattern } | { readonly drop: Pattern; readonly because: string };
@@ -17,6 +17,7 @@ export interface Migration {
 /** Append only: a file of any age is read. Version 1 is the first. */
 export const migrations: readonly Migration[] = [];
 
+/** Moves a parsed settings file from version `from` to the newest, in place. */
 export function migrate(document: Document, from: number, list: readonly Migration[] = migrations): void {
   for (const migration of [...list].sort((a, b) => a.from - b.from)) {
     if (migration.from < from) continue;

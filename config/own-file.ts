@@ -20,7 +20,7 @@ export interface OwnSettings {
   readonly revision: number;
   /** The last change of each setting, also of one that has its default again. */
   readonly changed: Readonly<Record<string, Change>>;
-  /** By the name of the setting, as they were written. */
+  /** Values by the name of the setting, as they were written. */
   readonly values: Readonly<Record<string, unknown>>;
 }
 
@@ -41,6 +41,7 @@ const head = `# Written by the box: its settings are changed in the console, und
 # Without this file the box has its defaults; a file given with --config wins over it.
 `;
 
+/** Writes the box's own settings as YAML, in the order of the schema, with their revision and who changed them. */
 export function ownText({ revision, changed, values }: OwnSettings): string {
   const file: Record<string, unknown> = { version: configVersion };
   for (const { name, path } of settings) {

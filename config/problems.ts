@@ -4,7 +4,7 @@ import { at, explained, fieldsOf, type Path, pathText } from "./walk.ts";
 
 export interface ConfigProblem {
   readonly file: string;
-  /** From 1. */
+  /** Line number, from 1. */
   readonly line: number;
   /** "spool.holdHours"; empty where the file as a whole is meant. */
   readonly setting: string;
@@ -26,6 +26,7 @@ export interface SettingsSource {
   readonly lineOf: (path: Path) => number;
 }
 
+/** Builds the problem of one setting: a sentence with its file and line, what is wrong, and the remedy. */
 export function problem({ file, lineOf }: SettingsSource, path: Path, what: string, remedy: string, why?: ProblemReason): ConfigProblem {
   const line = lineOf(path);
   return { file, line, setting: pathText(path), sentence: `${file}:${line}: ${what} ${remedy}`, ...(why === undefined ? {} : { why }) };
@@ -62,6 +63,7 @@ function wrongValue(place: SettingsSource, path: Path, found: unknown): ConfigPr
   return problem(place, path, `${what}; it must be ${about.mustBe}.`, `Write, for example, ${example}`, { code: "value" });
 }
 
+/** Looks up a path in a parsed value; undefined where a step is missing. */
 export function valueAt(value: unknown, path: Path): unknown {
   return path.reduce<unknown>((inner, step) => (inner as Record<string | number, unknown> | null | undefined)?.[step], value);
 }

@@ -1,5 +1,5 @@
 // Every setting of a box, once: its type, its default, what it must be, and the sentence that explains it. Documentation, problems and the
-// settings form are made from here; a default stands nowhere else. Drivers check their own options.
+// settings form are made from here; no default is written anywhere else. Drivers check their own options.
 import { z } from "zod";
 import { bytes, duration, GiB, listen, MiB, name, oneOf, section, whole, yes } from "./entries.ts";
 import { mail, mailToPrint } from "./mail.ts";

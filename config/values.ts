@@ -12,7 +12,7 @@ const units: Readonly<Record<string, number>> = {
   tib: 1024 ** 4,
 };
 
-/** A whole number in quotes → the number. What is no such text comes back as it is, for the schema to judge. */
+/** Reads a whole number in quotes as that number. What is no such text comes back as it is, for the schema to judge. */
 export const wholeOf = (given: unknown): unknown => (typeof given === "string" && /^\s*-?\d{1,15}\s*$/.test(given) ? Number(given) : given);
 
 const answers: ReadonlyMap<unknown, boolean> = new Map([
@@ -20,10 +20,10 @@ const answers: ReadonlyMap<unknown, boolean> = new Map([
   ...["false", "no", "off", "non"].map((word) => [word, false] as const),
 ]);
 
-/** "yes", "Off", "true" in quotes → true or false. */
+/** Reads "yes", "Off" or "true" in quotes as true or false. */
 export const yesOf = (given: unknown): unknown => (typeof given === "string" ? (answers.get(given.trim().toLowerCase()) ?? given) : given);
 
-/** "2 GiB", "500 MB", "1,5 Go" → bytes. What is no such text comes back as it is, for the schema to judge. */
+/** Reads "2 GiB", "500 MB" or "1,5 Go" as bytes. What is no such text comes back as it is, for the schema to judge. */
 export function bytesOf(given: unknown): unknown {
   const [, digits = "", unit = ""] =
     typeof given === "string" ? (/^(\d{1,15}(?:[.,]\d{1,3})?)\s*([kmgt]?i?)[bo]$/i.exec(given.trim()) ?? []) : [];
@@ -31,7 +31,7 @@ export function bytesOf(given: unknown): unknown {
   return digits === "" || factor === undefined ? wholeOf(given) : Math.round(Number(digits.replace(",", ".")) * factor);
 }
 
-/** 2147483648 → "2 GiB", 50000000000 → "50 GB". */
+/** Writes a size with its unit: 2147483648 → "2 GiB", 50000000000 → "50 GB". */
 export function sizeText(size: number): string {
   for (const unit of ["GiB", "MiB", "KiB", "GB", "MB"]) {
     const factor = units[unit.toLowerCase()] ?? 1;
@@ -57,7 +57,7 @@ export const durationOf =
     return (Number(digits.replace(",", ".")) * factor) / (times[unit] ?? 1);
   };
 
-/** 60000 ms → "1 min"; 24 h stays "24 h", 48 h is "2 d". */
+/** Writes a time with its unit: 60000 ms → "1 min"; 24 h stays "24 h", 48 h is "2 d". */
 export function durationText(value: number, unit: TimeUnit): string {
   const ms = value * (times[unit] ?? 1);
   for (const [name, least] of [
@@ -77,7 +77,7 @@ export interface Listen {
   readonly port: number;
 }
 
-/** "127.0.0.1:8080", "[::1]:0", "localhost:631". */
+/** Parses an address to listen on: "127.0.0.1:8080", "[::1]:0", "localhost:631". */
 export function parseListen(text: string): Listen | undefined {
   const [, bracketed, plain, digits] = /^(?:\[([0-9a-fA-F:.%]{2,60})\]|([A-Za-z0-9._-]{1,253})):(\d{1,5})$/.exec(text) ?? [];
   const host = bracketed ?? plain;

@@ -30,7 +30,7 @@ export const fieldsOf = (schema: z.ZodType): Readonly<Record<string, z.ZodType>>
 /** Schema of a list's items; undefined for anything else. */
 export const itemOf = (schema: z.ZodType): z.ZodType | undefined => definition(core(schema)).element;
 
-/** The explanation nearest to the outside: `.meta()` stands last in the schema. */
+/** Finds a setting's description: the one nearest to the outside, since `.meta()` comes last in the schema. */
 export function explained(schema: z.ZodType): SettingDescription | undefined {
   const meta = schema.meta() as Partial<SettingDescription> | undefined;
   if (meta?.what !== undefined && meta.mustBe !== undefined && meta.example !== undefined) return meta as SettingDescription;
@@ -38,6 +38,7 @@ export function explained(schema: z.ZodType): SettingDescription | undefined {
   return innerType === undefined ? undefined : explained(innerType);
 }
 
+/** Finds the schema of the setting at a path; undefined: there is no such setting. */
 export function at(path: Path, from: z.ZodType = configSchema): z.ZodType | undefined {
   const [step, ...rest] = path;
   if (step === undefined) return from;
@@ -45,6 +46,6 @@ export function at(path: Path, from: z.ZodType = configSchema): z.ZodType | unde
   return next === undefined ? undefined : at(rest, next);
 }
 
-/** terminals, 0, name → "terminals[1].name": people count from one. */
+/** Writes a path as administrators read it, counted from one: terminals, 0, name → "terminals[1].name". */
 export const pathText = (path: Path): string =>
   path.reduce<string>((text, step) => (typeof step === "number" ? `${text}[${step + 1}]` : text === "" ? step : `${text}.${step}`), "");
