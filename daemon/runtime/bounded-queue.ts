@@ -35,6 +35,7 @@ interface WaitingTask {
   readonly drop: (reason: unknown) => void;
 }
 
+/** Creates a queue that runs tasks within limits on their number and their weight. */
 export function createBoundedQueue(options: BoundedQueueOptions): BoundedQueue {
   const { clock } = options;
   assert(options.mostRunning >= 1 && options.mostWaiting >= 0, "a queue runs at least one thing");

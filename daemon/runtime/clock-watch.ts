@@ -49,6 +49,7 @@ interface Parts {
   readonly machine?: MachineTime;
 }
 
+/** Reads what `clock.json` keeps of earlier runs, and starts watching the clock. */
 export async function watchClock({ data, clock, log, machine = thisMachine }: Parts): Promise<ClockWatch> {
   const file = join(data, "clock.json");
   const boot = await machine.boot();

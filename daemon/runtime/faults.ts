@@ -45,6 +45,7 @@ interface FaultOptions {
   readonly trouble?: PrinterTrouble;
 }
 
+/** An error with a code, whether to try again, and for a printer the trouble that it has. */
 export class Fault extends Error {
   override readonly name = "Fault";
   readonly code: FaultCode;
@@ -59,7 +60,10 @@ export class Fault extends Error {
   }
 }
 
-/** Off, not on the network, or at an address that a connection is not made to (printing/printers/drivers/guard.ts). */
+/**
+ * The fault of a printer that is off, not on the network, or at an address that a connection is not made to
+ * (printing/printers/drivers/guard.ts).
+ */
 export function unreachable(message: string, cause?: unknown): Fault {
   const isForbidden = (cause as { readonly code?: string } | undefined)?.code === "ERR_IP_BLOCKED";
   return new Fault("printer-failed", message, {
@@ -68,5 +72,6 @@ export function unreachable(message: string, cause?: unknown): Fault {
   });
 }
 
+/** Says whether an error is a {@link Fault}; with `code`, one of that code. */
 export const isFault = (error: unknown, code?: FaultCode): error is Fault =>
   error instanceof Fault && (code === undefined || error.code === code);

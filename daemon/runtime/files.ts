@@ -3,7 +3,7 @@ import { mkdir, open, rename, stat } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
 import { Fault } from "./faults.ts";
 
-/** Readable by the owner only. Durable when it resolves. */
+/** Replaces a file as a whole, readable by its owner only. Durable when it resolves. */
 export async function replaceFile(path: string, text: string | Uint8Array): Promise<void> {
   const file = await open(`${path}.new`, "w", 0o600);
   try {
@@ -39,7 +39,7 @@ export function writeBehind(path: string, failed: (error: unknown) => void): Bac
   };
 }
 
-/** Names made, changed or removed there are durable when it resolves. */
+/** Syncs a directory: names made, changed or removed there are durable when it resolves. */
 export async function syncDirectory(path: string): Promise<void> {
   const folder = await open(path);
   await folder.sync().finally(() => folder.close());
@@ -63,7 +63,7 @@ async function make(path: string): Promise<void> {
   const above = dirname(path);
   if (above !== path) await make(above);
   await mkdir(path, { mode: 0o700 }).catch(async (error: NodeJS.ErrnoException) => {
-    if (error.code !== "EEXIST" || !(await isDirectory(path))) throw error; // another start made it meanwhile
+    if (error.code !== "EEXIST" || !(await isDirectory(path))) throw error; // another start just made it
   });
 }
 

@@ -10,13 +10,14 @@ const mostFileBytes = 1024 ** 2;
 /** 32 MB in all: months of a quiet box, and little of a small SD card. */
 const mostFiles = 32;
 
-/** Throws Fault config-invalid. */
+/** Opens the log's folder in the data directory. Throws Fault config-invalid. */
 export async function keepLog(data: string): Promise<LogFiles> {
   const directory = join(data, "log");
   await makeDirectory(directory);
   return new LogFiles(directory);
 }
 
+/** The numbered files of the log: appends to the newest, and begins another when it is full. */
 export class LogFiles {
   readonly #directory: string;
   #number: number;
@@ -68,7 +69,7 @@ export class LogFiles {
     }
   }
 
-  /** Lines of a file; none of one that was deleted meanwhile. */
+  /** Lines of a file; none of one that was just deleted. */
   async #lines(number: number): Promise<string[]> {
     const text = await readFile(this.#path(number), "utf8").catch(() => "");
     return text.split("\n").filter((line) => line !== "");

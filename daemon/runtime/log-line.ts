@@ -13,7 +13,7 @@ export interface LogFileLine {
 /** pino's numbers. */
 const levels: Readonly<Record<number, LogLevel>> = { 20: "debug", 30: "info", 40: "warn", 50: "error" };
 
-/** undefined: cut off by a power cut, or no line of ours. */
+/** Parses a line of the log's files; undefined: cut off by a power cut, or no line of ours. */
 export function writtenLine(raw: string): LogFileLine | undefined {
   try {
     const { level, time, room = "", msg, ...facts } = JSON.parse(raw) as Record<string, unknown>;

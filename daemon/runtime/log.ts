@@ -48,6 +48,7 @@ export const andStderr = (other: LogSink): LogSink => ({
   },
 });
 
+/** Creates a log that writes to `sink`, else to stderr, and censors the fields that hold secrets. */
 export function createLog(options: { level: LogLevel; sink?: LogSink }): Log {
   const settings = {
     level: options.level,

@@ -23,7 +23,7 @@ const everyMs = 20;
 /** Starting is over then, with what other boxes had to tell. */
 const startedAfterMs = 5_000;
 
-/** `last`: what ends the start, and is not counted. */
+/** Starts measuring a while after the start. `last`: what ends the start, and is not counted. */
 export function watchLoop(clock: Clock, last: () => void, waited: ProcessorWait = waitedForProcessor()): LoopWatch {
   let [longestMs, long] = [0, 0];
   let [before, waitedBefore] = [0, 0];

@@ -1,6 +1,7 @@
 // Describes the machine of the box and its Node process.
 import { arch, cpus, freemem, loadavg, release, totalmem } from "node:os";
 
+/** Reports versions, system, processors, load, memory and uptime. */
 export const machine = (): object => ({
   node: process.version,
   versions: process.versions,

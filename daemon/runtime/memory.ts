@@ -5,7 +5,7 @@ import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import type { Clock } from "./clock.ts";
 
-/** Resident, in bytes. */
+/** Resident memory of this process, in bytes. */
 export const memoryBytes = (): number => process.memoryUsage.rss();
 
 /** V8 lets its heap grow by a tenth between two full collections where it finds them cheap, and counts the documents streaming through as
@@ -18,6 +18,7 @@ type Collector = (how: { readonly type: "major" | "minor"; readonly execution: "
 
 let collector: Collector | undefined;
 
+/** Lets V8's heap grow further between two full collections. */
 export function growInLargeSteps(): void {
   setFlagsFromString(`--heap-growing-percent=${growingPercent}`);
 }

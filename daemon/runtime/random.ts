@@ -24,7 +24,7 @@ export const systemRandom: Random = {
   },
 };
 
-/** RFC 9562 §5.7: 48 bits of ms since 1970, then random. */
+/** Makes a UUID of version 7 (RFC 9562 §5.7): 48 bits of ms since 1970, then random. */
 export function uuidv7(now: number, random: Random): string {
   const bytes = Uint8Array.from(random.bytes(16));
   let rest = now;
@@ -38,5 +38,5 @@ export function uuidv7(now: number, random: Random): string {
   return `${hex.slice(0, 8)}-${hex.slice(8, 12)}-${hex.slice(12, 16)}-${hex.slice(16, 20)}-${hex.slice(20)}`;
 }
 
-/** 128 bits, for a hash that nobody is to find by trying. */
+/** Draws a salt of 128 bits, for a hash that must not be found out by trying. */
 export const newSalt = (random: Random): string => Buffer.from(random.bytes(16)).toString("base64url");

@@ -175,6 +175,7 @@ async function trySandbox(): Promise<Sandbox> {
   };
 }
 
+/** Lists each protection of the sandbox, whether it works here, and a sentence for the administrator. */
 export function describeSandbox(sandbox: Sandbox): readonly SandboxPart[] {
   const part = (name: SandboxPart["part"], works: boolean, yes: string, no: string): SandboxPart => ({
     part: name,
@@ -248,7 +249,7 @@ export function startConfined(sandbox: Sandbox, program: string, args: readonly 
   return child;
 }
 
-/** kill −9 for the helper and whatever it started. */
+/** Kills a helper program and whatever it started, by kill −9. */
 export function killGroup(child: ChildProcess): void {
   if (child.pid === undefined || child.exitCode !== null || child.signalCode !== null) return;
   try {

@@ -10,6 +10,7 @@ export interface Sealing {
   unseal(sealed: string): string | undefined;
 }
 
+/** Seals and unseals texts under one key, with a random nonce for each. */
 export const sealingUnder = (key: KeyObject, random: Random): Sealing => ({
   seal(text) {
     const nonce = random.bytes(nonceBytes);

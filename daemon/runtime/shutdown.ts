@@ -15,6 +15,7 @@ export interface Shutdown {
 /** systemd waits 90 s before it kills; people at a console wait less. One step that hangs leaves time for the others. */
 export const stopLimitMs = 10_000;
 
+/** Creates the list of steps that stop a process, each within `limitMs`. */
 export function createShutdown({ clock, log, limitMs = stopLimitMs }: { clock: Clock; log: Log; limitMs?: number }): Shutdown {
   const steps: { name: string; stop: () => Promise<void> | void }[] = [];
   let ending: Promise<readonly string[]> | undefined;

@@ -3,8 +3,8 @@
 const utf8 = new TextDecoder("utf-8", { fatal: true });
 
 /**
- * By its byte-order mark, else by its zero bytes (UTF-16 of PowerShell and Notepad), else as UTF-8; what is no UTF-8 is taken for Windows-1252,
- * in which Excel saves CSV in western Europe. Without the mark.
+ * Decodes a text by its byte-order mark, else by its zero bytes (UTF-16 of PowerShell and Notepad), else as UTF-8; what is no UTF-8 is
+ * taken for Windows-1252, in which Excel saves CSV in western Europe. The mark is left out.
  */
 export function decodeText(bytes: Uint8Array): string {
   const [first, second] = bytes;

@@ -32,7 +32,7 @@ export class TitleSeal {
     return this.#opened()?.unseal(sealed);
   }
 
-  /** Short text that stands for this title, and that only the boxes of the site can make. */
+  /** Short text that identifies this title, and that only the boxes of the site can make. */
   mark(title: string): string {
     this.#opened();
     return this.#key ? createHmac("sha256", this.#key).update(title).digest("base64url").slice(0, 16) : title;
