@@ -39,6 +39,7 @@ const lookEveryMs = 60_000;
 /** Pause before an allowance that was given back is requested again, so that two boxes do not compete for it. */
 const pauseMs = 60_000;
 
+/** Requests and returns this box's allowances, one act at a time for each account. */
 export class AllowanceKeeper {
   readonly #parts: PresenceParts;
   readonly #seen = new Map<AccountId, number>();
@@ -110,7 +111,10 @@ export class AllowanceKeeper {
     });
   }
 
-  /** Runs one act at a time for each account; a failed one is tried at the next occasion. A recall meanwhile is answered after it. */
+  /**
+   * Runs one act at a time for each account; a failed one is tried at the next occasion.
+   * A recall that comes during an act is answered after it.
+   */
   async #exclusive(account: AccountId, act: () => Promise<void>): Promise<void> {
     if (this.#busy.has(account)) return void this.#missed.add(account);
     this.#busy.add(account);
@@ -169,4 +173,5 @@ const recordsIn = (read: ReadText): Pick<View, "get"> => ({
   },
 });
 
+/** The credit that a user's waiting jobs need, where none is known: zero. */
 export const nobodyWaits = (): Money => zero;

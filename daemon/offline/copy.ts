@@ -1,4 +1,4 @@
-// Interfaces of `daemon/offline/` to the rest of the box: its copy of the state, the way to the deciding voter, and the decision function.
+// Interfaces of `daemon/offline/` to the rest of the box: its copy of the state, the way to the executor, and the decision function.
 import type { BoxId } from "../domain/ids.ts";
 import type { Command, Outcome } from "../state/commands.ts";
 import type { DecisionOnKeys } from "../state/decide/on-keys.ts";
@@ -28,7 +28,7 @@ export interface Changes {
 /** The box's own copy of the keys, and every change to it in order. Reads never wait. */
 export interface Copy {
   get(key: string): Text | undefined;
-  /** In byte order. */
+  /** Lists the keys under a prefix, in byte order. */
   scan(prefix: string, options?: { readonly after?: string; readonly limit?: number }): Iterable<KeyText>;
   readonly revision: number;
   /** Calls with each revision once it can be read, from now on. `tell` must not throw or wait. The answer stops the calls. */

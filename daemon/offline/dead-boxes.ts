@@ -24,7 +24,7 @@ export interface DeadBox {
 /** Each frees up to half a dozen keys, of 512 in a transaction. */
 const atOnce = 40;
 
-/** May be begun again where it was cut short. Throws Fault store-*. */
+/** Declares a box dead. May be begun again where it was cut short. Throws Fault store-*. */
 export async function declareDead({ copy, propose }: DeadParts, death: DeadBox): Promise<Refusal | undefined> {
   const { box, by, reason, epoch = epochIn(copy, box).epoch } = death;
   const reservations = records<Reservation>(copy, "/q/reservation/").filter(({ settler }) => settler === box);

@@ -87,7 +87,7 @@ export class Holdings {
     return money(Math.max(0, granted + paidIn - spent - returned - (isNew ? 0 : this.held(account))));
   }
 
-  /** In releases that are under way. */
+  /** Sums up what releases under way hold of an account's allowance. */
   held(account: AccountId): Money {
     let held = 0;
     for (const holds of this.#open.values()) for (const hold of holds) if (hold.account === account) held += hold.amount - (hold.owed ?? 0);

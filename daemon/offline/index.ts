@@ -22,6 +22,7 @@ export interface OfflineOptions extends Omit<OfflineParts, "journal" | "asked"> 
   readonly failed?: (error: Error) => void;
 }
 
+/** Opens the journal and the pending payments in `directory`, and the routing of commands over them. */
 export async function openOffline({ directory, texts, failed, ...parts }: OfflineOptions): Promise<Offline> {
   const journal = await Journal.open<JournalFact, Holdings>({
     files: await journalDirectory(directory),

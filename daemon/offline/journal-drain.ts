@@ -29,6 +29,7 @@ const askAgainMs = { least: 250, most: 2_000 } as const;
 /** Time after which the journal counts as stuck: a voter answers but books nothing, because it is older or has a defect. */
 const stuckMs = 10_000;
 
+/** The queue of journal entries that the cluster has not booked yet, and the loop that sends them. */
 export class JournalDrain {
   readonly #parts: JournalDrainParts;
   /** Booked, as the cluster says. */

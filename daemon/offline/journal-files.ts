@@ -26,6 +26,7 @@ export interface GrowingFile {
   close(): Promise<void>;
 }
 
+/** Gives access to the journal's files in a directory, and creates it where it is missing. */
 export async function journalDirectory(path: string): Promise<JournalFiles> {
   await makeDirectory(path);
   const at = (name: string): string => join(path, name);

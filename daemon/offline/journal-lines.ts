@@ -27,8 +27,10 @@ export interface ChainPosition {
 
 export const beginning: ChainPosition = { sequence: 0, hash: "" };
 
+/** SHA-256 of a text, in hexadecimal. */
 export const hashText = (text: string): string => createHash("sha256").update(text).digest("hex");
 
+/** Makes entries of facts: numbers them from `before` on, and binds each to the hash of the one before. */
 export function chained<Fact>(before: ChainPosition, told: readonly Pick<Entry<Fact>, "epoch" | "at" | "fact">[]): readonly Entry<Fact>[] {
   let { sequence, hash: after } = before;
   return told.map(({ epoch, at, fact }) => {
@@ -46,6 +48,7 @@ const lineOf = ({ hash, ...entry }: Entry<unknown>, group: number, texts?: Entry
 
 const linePattern = /^\{"hash":"([0-9a-f]{64})","group":(\d+),"entry":(\{.*\})\}$/s;
 
+/** Encodes entries that become durable together; each line names the group by its first entry. */
 export function writeGroup(entries: readonly Entry<unknown>[], texts?: EntryTexts): Buffer {
   const group = entries[0]?.sequence ?? 0;
   return Buffer.from(entries.map((entry) => lineOf(entry, group, texts)).join(""));
@@ -59,6 +62,7 @@ export interface ReadLines<Fact> {
   readonly broken?: { readonly later: boolean };
 }
 
+/** Reads the entries of a file that continue the chain from `before`, up to the first broken line. */
 export function readLines<Fact>(bytes: Buffer, before: ChainPosition, texts?: EntryTexts): ReadLines<Fact> {
   const entries: Entry<Fact>[] = [];
   let last = before;

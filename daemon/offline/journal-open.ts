@@ -27,8 +27,10 @@ export interface OpenedJournal<S> {
 }
 
 const ending = ".journal";
+/** File name of the journal's part that begins with this entry; the names sort by number. */
 export const partName = (first: number): string => `${String(first).padStart(12, "0")}${ending}`;
 
+/** Reads the entries of the part that begins with entry `first`. */
 export const readPart = async <Fact>({ files, texts }: JournalDisk, first: number, before: ChainPosition): Promise<ReadLines<Fact>> =>
   readLines<Fact>(await files.read(partName(first)), before, texts);
 
@@ -44,6 +46,7 @@ interface Opening<Fact, S> extends JournalDisk {
   readonly _fact?: Fact;
 }
 
+/** Reads the checkpoint and all parts of a journal, sums up their entries, and says whether it is in quarantine. */
 export async function openFiles<Fact, S extends { add(entry: never): void }>({
   sum: open,
   log,

@@ -22,12 +22,13 @@ export interface Quarantine {
   readonly last: number;
 }
 
+/** Encodes a checkpoint as JSON, with its hash. */
 export const checkpointText = (checkpoint: Checkpoint): string => {
   const text = JSON.stringify(checkpoint);
   return JSON.stringify({ checkpoint, hash: hashText(text) });
 };
 
-/** undefined: damaged. */
+/** Decodes a checkpoint; undefined: it is damaged. */
 export function readCheckpoint(text: string): Checkpoint | undefined {
   try {
     const { checkpoint, hash } = JSON.parse(text) as { checkpoint: Checkpoint; hash: string };
@@ -37,7 +38,7 @@ export function readCheckpoint(text: string): Checkpoint | undefined {
   }
 }
 
-/** 0: none, or unreadable after a power cut. */
+/** Reads the number of the entry that the journal surely reached; 0: none, or unreadable after a power cut. */
 export function readWitness(text: string): number {
   try {
     const { sequence } = JSON.parse(text) as { sequence?: unknown };

@@ -24,6 +24,7 @@ export interface JournalOptions<Fact, S extends Sum<Fact>> extends JournalDisk {
 /** A file is as long as this at least before the next begins: what is forgotten is forgotten by the file. */
 const partBytes = 1 << 20;
 
+/** An open journal: appends facts durably, and keeps their running sum. */
 export class Journal<Fact, S extends Sum<Fact>> {
   readonly #options: JournalOptions<Fact, S>;
   #sum: S;

@@ -20,9 +20,11 @@ export interface LocalHoldings {
 }
 
 const accountPrefix = "/q/account/";
+/** The account that a key of the state belongs to; undefined: it is no account's key. */
 export const accountOf = (key: string): AccountId | undefined =>
   key.startsWith(accountPrefix) ? (key.slice(accountPrefix.length) as AccountId) : undefined;
 
+/** Calculates spendable credit from the copy of the state, the journal and the box's policy. */
 export class LocalCredit {
   readonly #here: OfflineContext;
   readonly #policy: OfflinePolicy;

@@ -29,7 +29,7 @@ export interface DecisionContext {
   /** Behind all that was decided before. */
   readonly read: ReadText;
   readonly own: LocalHoldings;
-  /** With the number of the entry that will tell of it. */
+  /** The stamp, with the number of the journal entry that will record the command. */
   readonly stamp: Stamp & { readonly journal: number };
   /** The command was sent to a voter that did not answer: it may have been done, or be done yet. */
   readonly doubt: boolean;
@@ -82,8 +82,10 @@ const acts: { readonly [N in CommandName]?: Act<N> } = {
   void: undo,
 };
 
+/** Says whether a box that is cut off can decide this kind of command. */
 export const canBeDoneHere = (command: Command): boolean => acts[command.name] !== undefined;
 
+/** Decides a command without a voter; one that needs a voter is refused as `box-cut-off`. */
 export const deedOf = (command: Command, situation: DecisionContext): LocalDecision =>
   (acts[command.name] as Act<CommandName> | undefined)?.(command, situation) ?? refused(refuse("box-cut-off"));
 

@@ -24,7 +24,7 @@ export interface LocalExecutorParts {
   readonly localCredit: LocalCredit;
   readonly isHere: (job: Job) => boolean;
   readonly isCopied: (job: Job) => boolean;
-  /** Told of entries once they are durable, before their commands are answered. */
+  /** Called with entries once they are durable, before their commands are answered. */
   readonly wrote: (entries: readonly JournalEntry[]) => void;
 }
 
@@ -40,6 +40,7 @@ interface WaitingRequest {
 /** Limit of a batch: some hundred kilobytes. */
 const mostAtOnce = 64;
 
+/** The executor of a box that is cut off: decides waiting commands in batches, and writes their facts to the journal. */
 export class LocalExecutor {
   readonly #parts: LocalExecutorParts;
   #waiting: WaitingRequest[] = [];

@@ -1,4 +1,4 @@
-// Routes the commands of a box that may be cut off at any moment: to the deciding voter, or, where none answers, to its own decision within
+// Routes the commands of a box that may be cut off at any moment: to the executor, or, where none answers, to its own decision within
 // the credit set aside for it, written to the journal and booked later. While the journal is not empty, money goes through it even when the
 // box is connected.
 import { defined } from "../domain/defined.ts";
@@ -72,7 +72,7 @@ export class Offline {
     this.#reserving = { ...parts, overlay, localCredit, own, fetch: (account) => this.#fetch(account) };
   }
 
-  /** With what its journal says of the time before: should some of that not be booked yet, it is as cut off as it was. */
+  /** Opens it with the journal of the last run: while some of that is not booked yet, the box is as cut off as it was. */
   static async open(parts: OfflineParts): Promise<Offline> {
     const offline = new Offline(parts);
     const { copy, box, journal } = parts;
@@ -87,7 +87,7 @@ export class Offline {
     const { copy, box, journal } = this.#parts;
     const read: JournalEntry[] = [];
     for await (const entries of journal.entries(after)) read.push(...entries);
-    // The copy went on meanwhile: what it shows by now is not laid over it.
+    // The copy went on while the entries were read: what it shows by now is not laid over it.
     const { drained } = epochIn(copy, box);
     this.#shown = drained;
     const behind = read.filter(({ sequence }) => sequence > drained);
@@ -124,8 +124,8 @@ export class Offline {
   }
 
   /**
-   * Done by the deciding voter, or here where none answers. Throws Fault store-ambiguous for acts that only others can do and that were not
-   * answered, and as the journal does.
+   * Has a command decided by the executor, or here where no voter answers.
+   * Throws Fault store-ambiguous for acts that only others can do and that were not answered, and as the journal does.
    */
   async propose(command: Command, shown?: string): Promise<ProposalAnswer> {
     if (this.#parts.journal.quarantine) return this.#says(refuse("box-quarantined"));

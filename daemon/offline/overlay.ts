@@ -31,7 +31,7 @@ export class Overlay {
   readonly #here: OfflineContext;
   readonly #laid = new Map<string, OverlayValue>();
   readonly #sums = new Map<string, { readonly sum: Sum; revision: number }>();
-  /** By entry, what it wrote; oldest first. */
+  /** The writes of each entry, oldest first. */
   #layers: OverlayEntry[] = [];
   #draft = new Map<string, string | undefined>();
   #drafted: DraftEntry[] = [];

@@ -41,5 +41,6 @@ export interface OfflineStatus {
   readonly works: "everything" | "allowed" | "nothing";
 }
 
+/** The reason why a box halts, by its journal's quarantine; undefined: there is none. */
 export const haltOf = ({ quarantine }: Pick<OfflineStatus, "quarantine">): Halt | undefined =>
   quarantine && (quarantine.why === "damaged" ? "damaged" : "copy");

@@ -14,6 +14,7 @@ export interface OfflinePolicy {
 
 const hundredth = unit / 100;
 
+/** Reads the policy from the settings `cutOff`, whose amounts are in hundredths. */
 export const offlinePolicy = (cutOff: Config["cutOff"]): OfflinePolicy => ({
   overdraftEach: money(cutOff.overdraftEachHundredths * hundredth),
   overdraftAll: money(cutOff.overdraftAllHundredths * hundredth),

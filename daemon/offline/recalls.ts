@@ -13,7 +13,7 @@ export interface RecallParts {
 }
 
 const prefix = "/q/allowance/";
-/** Time limit while a user stands at a terminal: those boxes may be cut off. */
+/** Time limit while a user waits at a terminal: those boxes may be cut off. */
 const patienceMs = 2_000;
 
 /** Asks the other boxes back for `missing` of the account. Answers whether that much came. */

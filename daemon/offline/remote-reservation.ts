@@ -1,4 +1,4 @@
-// Requests a release from the deciding voter: with the number of its attempt, so that a late request is refused, and after fetching
+// Requests a release from the executor: with the number of its attempt, so that a late request is refused, and after fetching
 // allowances back where nothing else is left.
 import { type AccountId, type BoxId, type JobId, userAccount } from "../domain/ids.ts";
 import { isHeld, type Job } from "../domain/job.ts";
@@ -25,6 +25,7 @@ export interface ReservingParts {
   readonly fetch: (account: AccountId) => Promise<void>;
 }
 
+/** Has the executor reserve a release. Asks once more after credit was recalled, or where the attempt's number was stale. */
 export async function reserveByOthers(parts: ReservingParts, command: Command<"reserve">): Promise<ProposalAnswer> {
   const own = needsOwn(parts, command);
   if (own !== undefined) {
@@ -40,7 +41,7 @@ export async function reserveByOthers(parts: ReservingParts, command: Command<"r
   const account = outcome.with?.account as AccountId | undefined;
   if (lacksCredit(outcome) && account !== undefined && command.by.kind !== "box")
     return (await recall(parts, account, Number(outcome.with?.missing))) ? again() : answer;
-  // Others tried meanwhile.
+  // Another box made an attempt since this one read the job.
   const isStale = outcome.refused === "job-not-possible" && nextAttempt(parts, command.job).attempt !== asked.attempt;
   return isStale ? again() : answer;
 }

@@ -1,5 +1,5 @@
 // The state as this box shows it: its copy of the keys, the additions of its journal, and accounts as they can be spent here; with every
-// change, in order. Revisions of the box's own are fractions after the revision of the copy that they followed, so that whoever waits for a
+// change, in order. Revisions of the box's own are fractions after the revision of the copy that they followed, so that code that waits for a
 // revision need not know of journals.
 import type { AccountId } from "../domain/ids.ts";
 import { keys } from "../state/keys.ts";
@@ -24,6 +24,7 @@ export interface ReplicaParts extends OfflineContext {
   readonly reborn: () => void;
 }
 
+/** The copy of the state that the rest of the box reads and follows, with the journal laid over it. */
 export class OwnReplica implements Copy {
   readonly #parts: ReplicaParts;
   readonly #followers = new Set<(changes: Changes) => void>();

@@ -9,6 +9,7 @@ interface Addition {
   readonly by: ReadonlyMap<string, number>;
 }
 
+/** Says whether a key is that of an account or an allowance. */
 export const isSum = (key: string): boolean => key.startsWith("/q/account/") || key.startsWith("/q/allowance/");
 
 /** Difference that a journal makes to one record. */
