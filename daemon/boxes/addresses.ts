@@ -10,7 +10,7 @@ export function ownAddress(config: Pick<Config, "cluster">): string {
   return addresses.find(({ internal, family }) => !internal && family === "IPv4")?.address ?? "127.0.0.1";
 }
 
-/** `host:port` where they call it; `listens`: the port it listens on, where the settings name no other. */
+/** The `host:port` at which other boxes call this one. `listens`: the port it listens on, used where the settings name no other. */
 export function addressOf(config: Pick<Config, "cluster">, listens: number): string {
   const port = /:(\d+)$/.exec(config.cluster.address ?? "")?.[1] ?? listens;
   return `${ownAddress(config)}:${port}`;

@@ -46,7 +46,7 @@ async function momentOf(engine: Engine, books: Books, clock: Pick<Clock, "sleep"
     return { rows, journals: [], state: dump(store, (await store.status()).revision) };
   }
   for (let waitedMs = 0; waitedMs < patienceMs; waitedMs += againMs) {
-    // The books first: what they hold is in the state, or has left it before. Unless more has left it since, which is looked at.
+    // The ledger is read first: its rows are in the state, or have left it before. The check below sees whether more have left it since.
     const { rows } = books;
     const kept = books.file.kept();
     const { revision, items } = await store.range(keys.trimmed, { limit: 1 });

@@ -42,11 +42,13 @@ export interface StoredRole {
 const directory = (data: string): string => join(data, "cluster");
 const file = (data: string): string => join(directory(data), "place.json");
 
+/** Paths of the cluster's authority, its key, this box's certificate and the list of revoked ones. */
 export const clusterFiles = (data: string) => {
   const at = (name: string): string => join(directory(data), name);
   return { ca: at("ca.pem"), caKey: at("ca.key"), own: at("node.pem"), crl: at("revoked.pem") };
 };
 
+/** Reads this box's stored role; undefined: it works alone. */
 export async function readPlace(data: string): Promise<StoredRole | undefined> {
   const text = await readFile(file(data), "utf8").catch((error: NodeJS.ErrnoException) => {
     if (error.code === "ENOENT") return undefined;
@@ -55,7 +57,7 @@ export async function readPlace(data: string): Promise<StoredRole | undefined> {
   return text === undefined ? undefined : (JSON.parse(text) as StoredRole);
 }
 
-/** Durable when it resolves: what this box is changes in this moment. */
+/** Stores this box's role, durably: what the box is changes in this moment. */
 export async function writePlace(data: string, place: StoredRole): Promise<void> {
   await makeDirectory(directory(data));
   await replaceFile(file(data), JSON.stringify(place));

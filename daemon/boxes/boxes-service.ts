@@ -33,6 +33,7 @@ export interface BoxesServiceParts {
 
 const notFound = (name: string): Refusal => refuse("no-such-thing", { kind: "box", name });
 
+/** Creates the service behind the API's routes for the cluster. */
 export function createBoxesService(parts: BoxesServiceParts): Cluster {
   const { box, engine, accounting, moves, tokens, clock, log } = parts;
   const boxes = (): readonly BoxRecord[] => accounting.ask({ name: "boxes" });

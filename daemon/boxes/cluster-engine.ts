@@ -1,4 +1,4 @@
-// State of a box in a cluster: its own copy, the way to the deciding voter, and, on a voter, etcd beside it.
+// State of a box in a cluster: its own copy, the way to the executor, and, on a voter, etcd beside it.
 import { join } from "node:path";
 import {
   type NodeIdentity,
@@ -45,6 +45,7 @@ export interface ClusteredParts {
 const firstReadMs = 60_000;
 const lookEveryMs = 250;
 
+/** Opens the state of a box in a cluster: its copy, its connections to other boxes and, on a voter, etcd. */
 export async function openClustered(parts: ClusteredParts): Promise<Engine> {
   const { data, config, place, identity, clock, shutdown } = parts;
   const log = parts.log.child("cluster");
@@ -78,7 +79,7 @@ export async function openClustered(parts: ClusteredParts): Promise<Engine> {
   if (voter) {
     const relay = new Relay({
       store: voter.store,
-      // The state, and the rows on their way to the books, which every box keeps; not what was answered to whom.
+      // The state, and the rows on their way to the ledger, which every box keeps; not what was answered to whom.
       shows: (key) => /^\/(q\/|k\/row\/|k\/trimmed$)/.test(key),
       isVoter: (node) => voters().includes(node),
       executor,
@@ -142,7 +143,7 @@ function showing(first: NodeIdentity, peers: Peers): Pick<ClusterAccess, "identi
   };
 }
 
-/** From the ledger; what was told at joining only until the ledger is read. */
+/** Looks up a box's addresses and fingerprints in the state; the list from joining counts only for boxes without a record there. */
 const knownFrom =
   (replica: Pick<Replica, "get">, told: readonly KnownBox[]) =>
   (node: string): KnownBox | undefined => {

@@ -39,7 +39,7 @@ export interface EngineAccess {
   readonly replica: FollowedProjection;
   readonly propose: Propose;
   readonly offline?: Offline;
-  /** Told here once they are there. */
+  /** Answers that are filled in later, once the parts that know them have started. */
   readonly late: LateAnswer;
 }
 
@@ -50,6 +50,7 @@ interface LateAnswer {
   wanted: (user: UserId) => Money;
 }
 
+/** Opens the way to the state for the rest of the box: through its journal in a cluster, or where a restore left one; else directly. */
 export async function openEngineAccess(parts: Parts): Promise<EngineAccess> {
   const { data, box, engine, propose, decide, clock, shutdown, failed } = parts;
   const late: LateAnswer = { isAway: () => false, wanted: () => zero };
@@ -78,6 +79,7 @@ export async function openEngineAccess(parts: Parts): Promise<EngineAccess> {
   return { replica: offline.replica, propose: (command, shown) => offline.propose(command, shown), offline, late };
 }
 
+/** Reports since when the box is cut off and why it halts, and resumes it; a box without a journal is never cut off. */
 export const cutOffOf = ({ offline }: Pick<EngineAccess, "offline">): CutOff =>
   offline
     ? {

@@ -64,6 +64,7 @@ function etcdOr(log: Log): string | undefined {
   }
 }
 
+/** Finishes a pending change of role, then opens the box's own store or its cluster's. */
 export async function openEngine(parts: EngineParts): Promise<Engine> {
   const { data, shutdown, failed, log } = parts;
   let etcd: string | undefined;

@@ -83,7 +83,7 @@ export interface Engine {
   status(): Promise<StoreStatus>;
   /** Leaves no trace of deleted records in this box's copy of the state. */
   rewrite(): Promise<void>;
-  /** From here on commands are decided: here, and of other boxes too where this one votes. */
+  /** Starts deciding commands: this box's own and, on a voter, those of other boxes. */
   start(deciding: DecisionParts): Propose;
 }
 

@@ -22,7 +22,7 @@ interface UpgradeParts {
   readonly log: Pick<Log, "info">;
 }
 
-/** To be called every now and then. */
+/** Creates the check that raises the cluster's feature level once every box can do it. The answer is to be called regularly. */
 export function endingUpgrades({ box, accounting, decides, clock, log }: UpgradeParts): () => Promise<void> {
   let since: number | undefined;
   return async () => {
@@ -38,7 +38,9 @@ export function endingUpgrades({ box, accounting, decides, clock, log }: Upgrade
   };
 }
 
-/** Back from a drawer, a box hears only now that the others went on without it. `failed`: it must end. */
+/**
+ * Calls `failed`, which must end the box, once the cluster's feature level is beyond its own: a box back from a drawer hears that only now.
+ */
 export function endWhenOutdated(replica: Pick<FollowedProjection, "follow">, failed: (error: Error) => void): void {
   replica.follow(({ changes }) => {
     const meta = changes.find(({ key }) => key === keys.meta)?.value;

@@ -18,6 +18,7 @@ interface InvitationsParts {
 /** A city's schools and libraries, several times over. */
 export const mostInvited = 2_000;
 
+/** Creates the acts that invite boxes from a list, show the open invitations and withdraw one. */
 export function invitations(parts: InvitationsParts): Pick<Cluster, "invite" | "invitations" | "uninvite"> {
   const { accounting, moves, clock, log, mayAct } = parts;
   const open = (): readonly JoinToken[] =>

@@ -41,6 +41,7 @@ interface Head extends CopyPosition {
   readonly hash?: string;
 }
 
+/** Keeps this box's ledger in step with the others': reports its progress, lends rows, and borrows those that it lacks. */
 export class LedgerReplication {
   readonly #parts: LedgerReplicationParts;
   #told = 0;

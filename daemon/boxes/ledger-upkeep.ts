@@ -20,11 +20,11 @@ interface Parts {
   readonly clock: Clock;
   readonly log: Log;
   readonly shutdown: Shutdown;
-  /** Told here how the past is known. */
+  /** Gets its `isKnown` here: whether this box's ledger has the earlier rows. */
   readonly past: { isKnown: () => boolean };
 }
 
-/** undefined: the box works alone. */
+/** Starts the replication of the ledger; undefined: the box works alone. */
 export function keepTogether({ engine, box, books, accounting, clock, log, shutdown, past }: Parts): ClusterBooks | undefined {
   const { clustered, store } = engine;
   if (!clustered) return undefined;

@@ -71,6 +71,7 @@ export interface MembershipChangesParts {
   readonly rename: (name: string) => Promise<Refusal | undefined>;
 }
 
+/** Creates the changes of membership. A change of this box's own role is stored, and restarts the box. */
 export function movesOf(parts: MembershipChangesParts): MembershipChanges {
   const { data, box, clustered, tools, newId, restart } = parts;
   const next = async (place: StoredRole): Promise<undefined> => {

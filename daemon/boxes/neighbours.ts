@@ -15,7 +15,7 @@ export interface Health {
   readonly executor: boolean;
   /** Reason why it prints nothing. */
   readonly halt?: Halt | undefined;
-  /** By its clock, ms since 1970; absent: an older version. */
+  /** Time by that box's clock, ms since 1970; absent: an older version. */
   readonly at?: number;
   /** Able and allowed to replace a lost voter. */
   readonly mayStandIn?: boolean;
@@ -54,8 +54,10 @@ const askEveryMs = 3_000;
 /** More than any answer takes. */
 const mostClockOffMs = 5 * 60_000;
 
+/** Says whether another box's clock differs from this one's by more than is tolerated. */
 export const isClockOff = ({ aheadMs = 0 }: Pick<NeighbourStatus, "aheadMs">): boolean => Math.abs(aheadMs) > mostClockOffMs;
 
+/** Polls the other boxes for their health, from its construction until it is closed. */
 export class Neighbours {
   readonly #parts: NeighboursParts;
   readonly #seen = new Map<string, NeighbourStatus>();
@@ -113,7 +115,7 @@ export class Neighbours {
   async #hear(box: string): Promise<void> {
     try {
       const health = await this.#parts.ask(box);
-      // At the same moment: a second later this box has seen more, and so may that one have.
+      // Compared at once: a second later this box has seen more, and so may that one have.
       const behind = Math.max(0, this.#parts.revision() - health.revision);
       const at = this.#parts.clock.now();
       const seen: NeighbourStatus = { health, behind, at, aheadMs: (health.at ?? at) - at, silent: false };

@@ -13,7 +13,7 @@ export interface TitleTexts {
   open(json: string): string;
 }
 
-/** Seals from the feature level on at which every box can open. */
+/** Seals and opens the titles in records; it seals only from the feature level on at which every box can open them. */
 export const titleTexts = ({ replica }: Pick<Engine, "replica">, titles: TitleSeal): TitleTexts => ({
   seal: (json) => (levelOf(JSON.parse(replica.get(keys.meta)?.value ?? "{}") as Partial<Meta>) < sealedFrom ? json : titles.sealIn(json)),
   open: (json) => titles.openIn(json),

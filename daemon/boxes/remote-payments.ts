@@ -15,6 +15,7 @@ interface RemoteAct {
   readonly given: PaymentActs[PaymentAct][0];
 }
 
+/** Serves the requests of observers that need a payment provider. An act that this version does not know is refused. */
 export function servePayments(peers: Pick<Peers, "serve">, payments: Pick<OnlinePayments, "actHere">): void {
   peers.serve(path, async ({ body }) => {
     const { act, given } = await readJson<RemoteAct>(body);

@@ -1,5 +1,5 @@
 // Lets a voter verify sign-ins at an observer: it checks the password, the second factor and the answers of providers, too, and opens the
-// session itself. Other boxes do not believe a session that the observer opened alone, since whoever has that box could open any.
+// session itself. Other boxes do not believe a session that the observer opened alone, since an intruder at that box could open any.
 import { AmbiguousOutcome, type Peers, readJson, StoreUnavailable } from "../../cluster/index.ts";
 import type { Accounting } from "../accounting.ts";
 import { defined } from "../domain/defined.ts";
@@ -38,7 +38,7 @@ const longestText = 1_024;
 /** A signed answer with its certificates and attributes. */
 const longestAnswer = 64 * 1_024;
 
-/** Wrong passwords are counted under the box that brings them, as under a reader. */
+/** Serves the sign-ins of observers. Wrong passwords are counted under the box that brings them, as under a reader. */
 export function serveSignIn(peers: Pick<Peers, "serve">, parts: RemoteSignInParts): void {
   const { accounting, signIn, secondFactors, providers } = parts;
   peers.serve(path, async ({ node, body }) => {
@@ -70,9 +70,10 @@ export interface Voters {
 
 type Verdict = { done: true } | Refusal;
 
-/** undefined: no voter answers. */
+/** Has a voter check a sign-in; undefined: no voter answers. */
 export const signInThere = (voters: Voters, asked: SignInRequest): Promise<Verdict | undefined> => askVoter(voters, path, asked);
 
+/** Has a voter check the answer of a sign-in provider; undefined: no voter answers. */
 export const checkAnswerThere = (voters: Voters, answer: ReceivedAnswer): Promise<Verdict | undefined> =>
   askVoter(voters, answerPath, answer);
 

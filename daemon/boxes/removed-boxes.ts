@@ -22,6 +22,7 @@ export interface HeldCredit {
 
 type Keys = Pick<FollowedProjection, "get" | "scan">;
 
+/** Sums up what a box holds: credit and pages set aside for it, and its open reservations. */
 export function heldBy(replica: Keys, box: string): HeldCredit {
   let [setAside, open, pages] = [0, 0, 0];
   for (const { value } of replica.scan(keys.allowance(box as BoxId, "" as never))) {

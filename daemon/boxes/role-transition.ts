@@ -28,7 +28,7 @@ export interface StepParts {
   readonly log: Log;
 }
 
-/** Role of this box once the steps are done. undefined: it works alone. */
+/** Carries out the pending step of a change of role, and answers the role then; undefined: the box works alone. */
 export async function standing(parts: StepParts): Promise<StoredRole | undefined> {
   const place = await readPlace(parts.data);
   if (!place) return undefined;
@@ -61,7 +61,7 @@ async function tidied(data: string, place: StoredRole): Promise<StoredRole> {
   return place;
 }
 
-/** From here on it is so, whatever fails behind it. */
+/** Stores the role without its step: the change holds from then on, whatever fails after it. */
 async function done({ data }: StepParts, { step: _step, incarnation: _incarnation, by: _by, ...place }: StoredRole): Promise<StoredRole> {
   await writePlace(data, place);
   return tidied(data, place);

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { isPeoplesKey } from "../people/secrets.ts";
 import { makeDirectory, replaceFile } from "../runtime/files.ts";
 
-/** Name → content in base64. */
+/** Reads the keys with which users' secrets are stored: file name → content in base64. */
 export async function peoplesKeys(data: string): Promise<Record<string, string>> {
   const directory = join(data, "secrets");
   const names = (await readdir(directory)).filter(isPeoplesKey);
@@ -13,7 +13,7 @@ export async function peoplesKeys(data: string): Promise<Record<string, string>>
   );
 }
 
-/** Replaces this box's own keys, with which nothing was written yet. */
+/** Stores the cluster's keys for users' secrets in place of this box's own, with which nothing was written yet. */
 export async function takePeoplesKeys(data: string, keys: Readonly<Record<string, string>>): Promise<void> {
   const directory = join(data, "secrets");
   await makeDirectory(directory);

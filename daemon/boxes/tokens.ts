@@ -21,6 +21,7 @@ export interface JoinTokens {
   endFormer(): Promise<void>;
 }
 
+/** Creates the timers that end this box's join tokens, and the clean-up of those from an earlier run. */
 export function joinTokens({ box, accounting, clock, log }: JoinTokensParts): JoinTokens {
   const ours = new Set<string>();
   const end = (hash: string, by: Actor) => accounting.propose({ name: "end-join-token", by, hash });

@@ -14,7 +14,7 @@ export interface ClusterViewParts {
   readonly role: BoxRole;
   readonly version: string;
   readonly boxes: readonly BoxRecord[];
-  /** In force. */
+  /** Feature level in force. */
   readonly level: number;
   /** Connection of this box: its revision, and since when no voter answers. */
   readonly link: { readonly revision: number; readonly undrained: number; readonly halt?: Halt | undefined; readonly cutOffSince?: number };
@@ -28,6 +28,7 @@ export interface ClusterViewParts {
   readonly language: Language;
 }
 
+/** Builds the cluster's view: its boxes, how many voters may fail, and the state of an upgrade. */
 export function clusterView(told: ClusterViewParts): ClusterView {
   const { role, link, boxes, level } = told;
   const { newest, late } = upgradeOf(boxes);

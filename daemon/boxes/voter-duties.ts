@@ -24,7 +24,7 @@ interface Parts {
 
 const lookEveryMs = 2_000;
 const tidyEveryMs = 60_000;
-/** A full store stands still until then. */
+/** Interval of the store's upkeep: a full store takes no writes until the next. */
 const upkeepEveryMs = 10_000;
 
 export function takeDuties({ box, accounting, clustered, decides, moves, clock, log, shutdown }: Parts): void {

@@ -23,10 +23,13 @@ export interface StandInParts {
 
 /** Longer than an upgrade, a restart, a cable that is put elsewhere. */
 export const lostAfterMs = 15 * 60_000;
-/** On their way at any moment. */
+/** Revisions that a box may lag and still count as in step: so many are on their way at any moment. */
 const mostBehind = 1_000;
 
-/** To be called every minute. Each step is in the ledger before the next: another voter can go on from there after a crash. */
+/**
+ * Creates the check that replaces a lost voter, to be called every minute.
+ * Each step is in the ledger before the next: another voter can go on from there after a crash.
+ */
 export function standingIn({ box, accounting, decides, seen, silence, letDecide, clock, log }: StandInParts): () => Promise<void> {
   const silentSince = new Map<BoxId, number>();
   const by: Actor = { kind: "box", name: box };

@@ -144,7 +144,7 @@ async function admit(
   return { certificate, welcome: { currency, boxes, keys: await peoplesKeys(data), ...named } };
 }
 
-/** A box that decides asks this one to become another. */
+/** Serves a voter's request that this box change its role; an observer's is refused. */
 export function serveBecoming(
   { peers }: ClusterAccess,
   accounting: Pick<Accounting, "ask">,
