@@ -18,19 +18,20 @@ export async function authorityOf(data: string, making: ServerCertificateParts):
   return { key, certificate: chain };
 }
 
-/** Fingerprint of the one that a data directory knows; undefined: none. */
+/** Fingerprint of the authority that a data directory knows; undefined: none. */
 export async function knownAuthority(data: string): Promise<string | undefined> {
   const certificate =
     (await readCa(data))?.certificate ?? (await new CertificateFiles(data).bundle("authority").catch(() => undefined))?.chain;
   return certificate === undefined ? undefined : fingerprintOf(certificate);
 }
 
-/** SHA-256, as browsers show it. */
+/** SHA-256 of a certificate, as browsers show it. */
 export const fingerprintOf = (certificate: string): string => new X509Certificate(certificate).fingerprint256;
 
-/** Over the hash of all that was written. */
+/** Signs the hash of all that was written to a backup. */
 export const signatureOf = (sha256: string, { key }: Authority): string => sign("sha256", told(sha256), key).toString("base64");
 
+/** Says whether the key of this certificate made the signature over a backup's hash. */
 export const isSigned = (sha256: string, signature: string, certificate: string): boolean =>
   verify("sha256", told(sha256), new X509Certificate(certificate).publicKey, Buffer.from(signature, "base64"));
 

@@ -13,6 +13,7 @@ export type BackupFlaw =
   /** Another authority than the one known here vouches for it. */
   | "backup-foreign";
 
+/** A backup that cannot be used, with its flaw and its file; trying again does not help. */
 export class UnusableBackup extends Fault {
   readonly flaw: BackupFlaw;
   readonly file: string;

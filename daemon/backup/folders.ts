@@ -17,7 +17,7 @@ export interface FolderFailure {
 }
 
 export interface FinishedBackup {
-  /** On the box's own disk. */
+  /** Path on the box's own disk. */
   readonly file: string;
   readonly name: string;
   readonly bytes: number;
@@ -55,6 +55,7 @@ export const isOnOtherDisk = async (folder: string, data: string): Promise<boole
 /** Files of one name in one folder. */
 const mostAlike = 99;
 
+/** A folder of this machine. A backup gets its name there only after its copy has the right hash. */
 export function localFolder({ plan: { folder, otherDisk }, data, box }: LocalParts): BackupFolder {
   return {
     async problem() {
@@ -86,7 +87,7 @@ export function localFolder({ plan: { folder, otherDisk }, data, box }: LocalPar
     remove: ({ name, box: maker }) =>
       rm(join(folder, basename(name))).then(
         () => true,
-        // In a cluster the same path may be another disk at each box.
+        // A missing file counts as deleted only at the box that made it: in a cluster the same path may be another disk at each box.
         (error: NodeJS.ErrnoException) => error.code === "ENOENT" && maker === box,
       ),
     // Kept beside all backups on disks of this machine (`daemon/privacy/backup-files.ts`).
@@ -144,7 +145,7 @@ interface ShareParts {
   readonly clock: Clock;
 }
 
-/** By Samba's smbclient, as scans. */
+/** A folder on a file server, reached with Samba's smbclient as scans are. */
 export function sharedFolder({ plan: { folder, user = "" }, password, box, clock }: ShareParts): BackupFolder {
   const place = folderOf({ path: folder }, "");
   const account: FolderAccount | undefined = place && { ...place, user, password };

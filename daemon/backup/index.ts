@@ -32,8 +32,8 @@ export interface BackupHead {
 }
 
 /**
- * The books are cut where the state is: a row made later would meet, after a restore, another row of the same id. What is not in them yet is still in
- * the outbox, which is part of the state; a row in both is known by its id.
+ * State and ledger of one moment. The ledger is cut where the state is: a row made later would meet, after a restore, another row of the
+ * same id. What is not in the ledger yet is still in the outbox, which is part of the state; a row in both is known by its id.
  */
 export interface Moment {
   /** Number of rows in the ledger, from the first. */
@@ -68,7 +68,7 @@ export interface BackupResult {
   readonly journals: readonly JournalPosition[];
 }
 
-/** A section's lines follow its head. */
+/** The line that begins a section of a backup. */
 export const sectionHead = (section: "identity" | "state" | "books"): string => JSON.stringify({ section });
 /** The last line says that nothing was cut off; `sha256` is of every line before it, each with its newline. */
 export interface BackupEnd {
@@ -77,6 +77,7 @@ export interface BackupEnd {
   readonly sha256?: string;
   readonly signature?: string;
 }
+/** Says whether a line is the last of a backup. */
 export const isEndOfBackup = (line: string): boolean => line.startsWith('{"section":"end"');
 
 /**

@@ -39,9 +39,10 @@ export interface NightlyBackupsParts {
 const lookEveryMs = 60_000;
 /** Time for which a box that does not reach the folder leaves the backup to the others. */
 const othersFirstMs = 15 * 60_000;
-/** In the data directory, while it is made; a crash leaves at most one. */
+/** Name of a backup in the data directory while it is made; a crash leaves at most one. */
 const madeName = "nightly.backup";
 
+/** Looks regularly whether a nightly backup is due, makes it, and deletes old ones. */
 export class NightlyBackups {
   readonly #parts: NightlyBackupsParts;
   readonly #by: Actor;
@@ -138,7 +139,7 @@ export class NightlyBackups {
     const plan = accounting.ask({ name: "nightly-backup" });
     if (!plan) return [];
     const trusted = trust();
-    // By a clock that was set forward every backup would be too old.
+    // A wrong clock deletes nothing: set forward, it would make every backup too old.
     const isClockRight = trusted.trusted || trusted.byMs === undefined;
     const until = isClockRight ? daysAgo(clock.now(), accounting.ask({ name: "retention" }).backups) : 0;
     const folder = this.#folderOf(plan);

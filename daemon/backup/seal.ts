@@ -33,7 +33,7 @@ export interface Passphrase {
   readonly drawn: boolean;
 }
 
-/** `salt`: drawn anew for each, so that no key is used twice. */
+/** Encrypts a text under a passphrase, piece by piece. `salt` is drawn anew for each text, so that no key is used twice. */
 export async function* seal(text: AsyncIterable<string>, passphrase: Passphrase, salt: Uint8Array): AsyncGenerator<Buffer> {
   const { key, check } = await derive(passphrase, salt);
   const written: Head = {
