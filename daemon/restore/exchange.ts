@@ -7,14 +7,15 @@ import type { Actor } from "../domain/ledger.ts";
 import { Fault } from "../runtime/faults.ts";
 import { replaceFile, syncDirectory } from "../runtime/files.ts";
 
-/** Stands from the decision to the end. */
+/** Name of the note, which exists from the decision to the end of a restore. */
 const noteName = "restore.unfinished";
 /** Folder for the uploaded backup and for the data prepared from it. */
 export const besideOf = (data: string): string => join(data, "restoring");
+/** Folder in which the data of a backup is prepared. */
 export const newIn = (data: string): string => join(besideOf(data), "new");
 
 /**
- * away: what stands there goes to `replaced-<n>`. place: the new takes its place. prove: the box is to start with it.
+ * Steps of a restore. away: the present data goes to `replaced-<n>`. place: the new takes its place. prove: the box is to start with it.
  * clear: it did not, and the new goes. back: the old comes back.
  */
 type Phase = "away" | "place" | "prove" | "clear" | "back";
@@ -55,7 +56,7 @@ export type RestoreState =
 /** A power cut amid a start is no proof against the data; three starts that never came to their end are. */
 const mostStarts = 3;
 
-/** From now on it is decided. What it puts in place was prepared. Answers where what stood there will be kept. */
+/** Writes the note that decides a restore, whose data must be prepared. Answers where the present data will be kept. */
 export async function decide(data: string, decision: Decision): Promise<string> {
   const names = await readdir(data);
   let n = 1;
@@ -64,7 +65,7 @@ export async function decide(data: string, decision: Decision): Promise<string> 
   return kept(data, { n });
 }
 
-/** Goes on wherever a restore stands, to where a box may start. Where it cannot be done the old data comes back. */
+/** Continues a restore from its noted step until a box may start. Where it cannot be done the old data comes back. */
 export async function carryOn(data: string): Promise<RestoreState> {
   let note = await read(data);
   if (note === undefined) {
@@ -91,7 +92,7 @@ export async function carryOn(data: string): Promise<RestoreState> {
 /** Ends any restore in progress: another one replaces everything. */
 export const forget = (data: string): Promise<void> => rm(join(data, noteName), { force: true });
 
-/** The box runs with it: what it put aside is kept, but for documents whose keys another box has. */
+/** Ends a restore with which the box runs: what it put aside is kept, but for documents whose keys another box has. */
 export async function settle(data: string): Promise<void> {
   const note = await read(data);
   if (note === undefined) return;
@@ -99,7 +100,7 @@ export async function settle(data: string): Promise<void> {
   await end(data);
 }
 
-/** The old data comes back. Asked while the box is stopped. */
+/** Gives a restore up and brings the old data back. To be called while the box is stopped. */
 export async function giveUp(data: string, why: string): Promise<RestoreState> {
   const note = await read(data);
   if (note === undefined) return { is: "none" };

@@ -62,6 +62,7 @@ export async function pauseNightlyBackups(store: RestoredStore): Promise<void> {
   }
 }
 
+/** Deletes all keys under these prefixes. */
 export async function forget(store: RestoredStore, ...prefixes: readonly string[]): Promise<void> {
   for (const prefix of prefixes)
     await write(

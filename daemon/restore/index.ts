@@ -30,7 +30,7 @@ export interface RestoreParts<Store extends RestoredStore> {
 
 /** Options of the restore. */
 export interface RestoreInput {
-  /** Asked where it is sealed and its key does not lie beside it. */
+  /** Asks for the passphrase, where the backup is sealed and its key does not lie beside it. */
   readonly passphrase: () => Promise<string | undefined>;
   /** Fingerprint of the authority that is to have signed it, whatever is known here. */
   readonly authority?: string;
@@ -38,11 +38,14 @@ export interface RestoreInput {
 
 export interface RestoredBackup extends Pick<PreparedBackup, "keys" | "rows" | "authority" | "awaited" | "lastAt"> {
   readonly madeAt?: number;
-  /** Rows that the books of this box have and the backup lacks, and the folder in which those books are kept. */
+  /** Rows that this box's ledger has and the backup lacks, and the folder in which that ledger is kept. */
   readonly lost?: { readonly rows: number; readonly in: string };
 }
 
-/** The store begins a new incarnation. Throws Fault data-damaged with what is wrong with the backup; data-in-use where a box runs there. */
+/**
+ * Restores a backup into a data directory; the store begins a new incarnation.
+ * Throws Fault data-damaged with what is wrong with the backup; data-in-use where a box runs there.
+ */
 export async function restoreBox<Store extends RestoredStore>(
   file: string,
   data: string,
@@ -89,7 +92,7 @@ const drawnKey = (file: string): Promise<string | undefined> => readFile(keyBesi
 /** Not the file's fault. */
 const ofItsSeal: ReadonlySet<string> = new Set(["backup-sealed", "backup-passphrase"]);
 
-/** In the books that were restored: those that heard it asked for are not in force any more. */
+/** Records a restore in the restored ledger: the one that recorded its request is not in force any more. */
 export async function recordRestore(
   accounting: Pick<Accounting, "propose">,
   { id, by, madeAt, rowsLost }: RestoreRequest,
@@ -100,7 +103,7 @@ export async function recordRestore(
   log.warn("a backup was restored", { by: by.name, made, rowsLost });
 }
 
-/** Before a box starts: what it decided in its last life is done, and what a crash left is brought to its end. */
+/** Carries out, before a box starts, the restore that it decided in its last run, or finishes one that a crash left. */
 export async function restoreStateOf(data: string, decision: Decision | undefined): Promise<RestoreState> {
   try {
     if (decision !== undefined) await decide(data, decision);
@@ -124,7 +127,7 @@ function lockBox<Store extends RestoredStore>(data: string, { lock }: RestoreEng
 type PrepareHere<Store extends RestoredStore> = Omit<PrepareParts<Store>, "into" | "here" | "incarnation"> &
   Pick<RestoreParts<Store>, "newId">;
 
-/** In the place where it can be put from by {@link decide}; nothing of it stays where it cannot be used. */
+/** Prepares a backup where {@link decide} expects it; nothing of it stays where it cannot be used. */
 export async function prepareIn<Store extends RestoredStore>(
   data: string,
   { newId, ...parts }: PrepareHere<Store>,

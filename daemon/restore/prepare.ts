@@ -36,7 +36,7 @@ export interface PreparedBackup {
   /** Number of rows in the ledger, and the hash of the last. */
   readonly rows: number;
   readonly hash?: string;
-  /** Rows on their way to the books. */
+  /** Rows on their way to the ledger. */
   readonly outbox: ReadonlySet<string>;
   /** Time of the last row, ms since 1970. */
   readonly lastAt?: number;
@@ -51,7 +51,7 @@ export interface PreparedBackup {
 
 export interface PrepareParts<Store extends RestoredStore> {
   readonly file: string;
-  /** Asked for where it is sealed. */
+  /** Asks for the passphrase, where the backup is sealed. */
   readonly passphrase: () => Promise<string | undefined>;
   /** An empty directory beside the data. */
   readonly into: string;
@@ -65,7 +65,7 @@ export interface PrepareParts<Store extends RestoredStore> {
 
 const rowsAtOnce = 1_000;
 
-/** Throws {@link UnusableBackup}, Fault disk-full. */
+/** Reads identity, state and ledger of a backup into `into`, and verifies them. Throws {@link UnusableBackup}, Fault disk-full. */
 export async function prepare<Store extends RestoredStore>(parts: PrepareParts<Store>): Promise<PreparedBackup> {
   const backup = new BackupReader(parts.file, await unseal(parts.file, parts.passphrase));
   try {
@@ -171,7 +171,7 @@ function* recordsOf<T>({ projection }: RestoredStore, prefix: string): Generator
 }
 
 interface RestoredRows {
-  /** On their way to the ledger: they go into it now, for the restored store has lost their order. */
+  /** Rows on their way to the ledger: they go into it now, for the restored store has lost their order. */
   readonly waiting: readonly OutboxRow[];
   /** Rows from before salts get one: from then on names can be deleted from them, too. */
   readonly salts: boolean;

@@ -2,7 +2,7 @@
 import { unseal } from "../backup/seal.ts";
 import { BackupReader } from "./reader.ts";
 
-/** Throws {@link UnusableBackup}. */
+/** Reads a backup to its end. Throws {@link UnusableBackup} for any flaw. */
 export async function verifyBackup(file: string, passphrase: string): Promise<void> {
   const backup = new BackupReader(file, await unseal(file, async () => passphrase));
   try {
