@@ -22,10 +22,11 @@ export type AcmeStep = (typeof acmeSteps)[number];
 /** Failure of an order: its step, and the server's own words. */
 export interface AcmeProblem {
   readonly kind: "unreachable" | "untrusted" | "not-acme" | "account" | "order" | "proof" | "certificate";
-  /** In the server's or the system's own words. */
+  /** The reason, in the server's or the system's own words. */
   readonly detail: string;
 }
 
+/** A failed order at an ACME server, with the problem to show. */
 export class AcmeFailure extends Error {
   override readonly name = "AcmeFailure";
   readonly problem: AcmeProblem;
@@ -52,10 +53,11 @@ const polling = { backoffAttempts: 12, backoffMin: 1_000, backoffMax: 15_000 };
 /** A server's own words may be a page. */
 const longestDetail = 300;
 
+/** Makes the key of an ACME account: P-256, in PEM. */
 export const newAccountKey = (): string =>
   String(generateKeyPairSync("ec", { namedCurve: "P-256" }).privateKey.export({ format: "pem", type: "pkcs8" }));
 
-/** PEM of the new certificate with its chain, and its key. Throws AcmeFailure. */
+/** Orders a certificate, and answers its chain and its key in PEM. Throws AcmeFailure. */
 export async function orderCertificate(
   settings: AcmeSettings,
   { accountKey, prove, reached, proxy }: OrderParts,
@@ -80,7 +82,7 @@ export async function orderCertificate(
   });
   try {
     at("directory");
-    // By a client of its own: the library loses what an unreachable server answers.
+    // Fetches the directory with a client of its own: the library loses what an unreachable server answers.
     const { data } = await axios.create({ httpsAgent: agent, timeout: answerMs }).get(settings.directory);
     if (typeof data?.newNonce !== "string") throw new Error("no newNonce");
     at("account");

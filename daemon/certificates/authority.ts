@@ -31,7 +31,7 @@ export interface ServerCertificateParts extends CertificateParts {
   readonly boxName: string;
 }
 
-/** The one the box has; made where it has none yet. Throws Fault data-damaged where it cannot be read. */
+/** Reads the box's authority, or makes it where there is none yet. Throws Fault data-damaged where it cannot be read. */
 export async function ownAuthority(kept: CertificateFiles, making: ServerCertificateParts): Promise<Bundle> {
   await kept.open();
   const there = await kept.bundle("authority");
@@ -42,7 +42,7 @@ export async function ownAuthority(kept: CertificateFiles, making: ServerCertifi
   return made;
 }
 
-/** `name`: as people find it among the authorities of their device. */
+/** Makes the key and the self-signed certificate of the box's authority. `name`: as users find it among the authorities of their device. */
 export async function makeAuthority(name: string, { clock, random }: CertificateParts): Promise<Bundle> {
   const x509 = await library();
   const keys = await webcrypto.subtle.generateKey(algorithm, true, ["sign", "verify"]);
@@ -65,7 +65,7 @@ export async function makeAuthority(name: string, { clock, random }: Certificate
   return bundle(await pemOf(keys.privateKey), [new X509Certificate(certificate.toString("pem"))]);
 }
 
-/** A new key each time. */
+/** Issues the box's certificate for these names, with a new key each time. */
 export async function issue(authority: Bundle, names: Names, { clock, random }: CertificateParts): Promise<Bundle> {
   const x509 = await library();
   const above = new x509.X509Certificate(authority.chain);
@@ -102,7 +102,7 @@ export async function issue(authority: Bundle, names: Names, { clock, random }: 
   return bundle(await pemOf(keys.privateKey), [new X509Certificate(certificate.toString("pem")), new X509Certificate(authority.chain)]);
 }
 
-/** At two thirds of its life: a third is left for whatever may go wrong. */
+/** Time to renew a certificate, at two thirds of its life: a third is left for whatever may go wrong. */
 export const renewalOf = ({ facts: { from, until } }: Bundle): number => Math.round(from + ((until - from) * 2) / 3);
 
 /** Says whether a certificate has to be renewed; also one that has not begun: the clock was set. */

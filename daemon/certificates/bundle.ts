@@ -29,9 +29,11 @@ export interface CertificateFacts {
 
 const pemBlock = /-----BEGIN ([A-Z0-9 ]+)-----[\s\S]+?-----END \1-----/g;
 
+/** Splits a PEM text into its blocks, each with its kind, such as CERTIFICATE. */
 export const blocksOf = (pem: string): { readonly kind: string; readonly text: string }[] =>
   Array.from(pem.matchAll(pemBlock), ([text, kind = ""]) => ({ kind, text }));
 
+/** Parses the certificates of a PEM text, in their order; other blocks are skipped. */
 export const certificatesOf = (pem: string): X509Certificate[] =>
   blocksOf(pem)
     .filter(({ kind }) => kind === "CERTIFICATE")
@@ -43,7 +45,7 @@ export function bundleOf(pem: string): Bundle {
   return bundle(key, certificatesOf(pem));
 }
 
-/** `chain`: the box's own first. Throws where the key is not that one's. */
+/** Joins a key and its `chain`, the box's own certificate first. Throws where the key is not that certificate's. */
 export function bundle(key: string, chain: readonly X509Certificate[]): Bundle {
   const [leaf] = chain;
   if (!leaf?.checkPrivateKey(createPrivateKey(key))) throw new Error("the key and the certificate do not belong together");
@@ -51,6 +53,7 @@ export function bundle(key: string, chain: readonly X509Certificate[]): Bundle {
   return { key: key.endsWith("\n") ? key : `${key}\n`, chain: text, facts: factsOf(leaf, chain) };
 }
 
+/** The text of a bundle's file: the key, then the chain. */
 export const fileOf = ({ key, chain }: Bundle): string => `${key}${chain}`;
 
 function factsOf(leaf: X509Certificate, chain: readonly X509Certificate[]): CertificateFacts {
@@ -65,14 +68,14 @@ function factsOf(leaf: X509Certificate, chain: readonly X509Certificate[]): Cert
   };
 }
 
-/** Node writes a subject one part a line: "C=FR\nO=School\nCN=print.example". */
+/** Finds the common name in a subject, else its organisation. Node writes one part a line: "C=FR\nO=School\nCN=print.example". */
 export function nameIn(subject: string | undefined): string {
   const parts = (subject ?? "").split("\n");
   const part = (of: string): string | undefined => parts.find((one) => one.startsWith(`${of}=`))?.slice(of.length + 1);
   return part("CN") ?? part("O") ?? parts.join(", ");
 }
 
-/** Names with a comma or a quote in them are written in quotes; no host has one. */
+/** Lists the names in a certificate. Those with a comma or a quote in them are written in quotes; no host has one. */
 export const namesIn = (leaf: X509Certificate): string[] =>
   (leaf.subjectAltName ?? "").split(", ").flatMap((part) => {
     const [, kind, name = ""] = /^(DNS|IP Address):([^"]+)$/.exec(part) ?? [];
@@ -81,6 +84,7 @@ export const namesIn = (leaf: X509Certificate): string[] =>
     return name.includes(":") ? new URL(`http://[${name}]`).hostname.slice(1, -1) : name.toLowerCase();
   });
 
+/** Says whether a certificate is its own issuer and was signed by its own key. */
 export const isSelfSigned = (one: X509Certificate): boolean => one.checkIssued(one) && one.verify(one.publicKey);
 
 function endOf(chain: readonly X509Certificate[]): CertificateFacts["end"] {

@@ -40,6 +40,7 @@ export interface CertificatesParts {
 /** Addresses come and go; a clock is set; a certificate grows old. */
 const lookEveryMs = 60_000;
 
+/** The certificates in force, and the TLS listeners that get each new one. */
 export class Certificates {
   readonly #parts: CertificatesParts;
   readonly #kept: CertificateFiles;
@@ -158,7 +159,7 @@ export class Certificates {
     await this.#looking?.soon();
   }
 
-  /** In force when it resolves with nothing; refused, the old one stays. */
+  /** Puts a certificate that an administrator brought in force; after a refusal the old one stays. */
   async give(files: readonly Uint8Array[], passphrase: string): Promise<Refusal | undefined> {
     if (!this.#own) return noTls;
     const given = await readGiven(files, { passphrase, names: this.#parts.names(), now: this.#parts.clock.now() });

@@ -28,6 +28,7 @@ const serverAuth = "1.3.6.1.5.5.7.3.1";
 const unfit = (detail: string, facts: Record<string, string | number> = {}): Refusal =>
   refuse("bad-input", { field: "certificate", detail: `cert-${detail}`, ...facts });
 
+/** Finds the certificate, its key and its chain in the files, or refuses them with the reason. */
 export async function readGiven(files: readonly Uint8Array[], wanted: BundleOptions): Promise<Bundle | Refusal> {
   const found: BundleContents = { certificates: [], keys: [] };
   for (const file of files) {

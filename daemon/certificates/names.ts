@@ -15,12 +15,13 @@ const mostAddresses = 64;
 /** RFC 1123: letters, digits and dashes; browsers take no other. */
 const dnsName = /^(?!-)[a-z0-9-]{1,63}(?<!-)(\.(?!-)[a-z0-9-]{1,63}(?<!-))*$/;
 
+/** Says whether a text is a valid DNS name, and no IP address. */
 export const isDnsName = (name: string): boolean => name.length <= 253 && dnsName.test(name) && isIP(name) === 0;
 
-/** "quoin-ab12": short enough for a label, and told apart from the others in the building. */
+/** The box's name on its network, "quoin-ab12": short enough for a label, and told apart from the others in the building. */
 export const shortName = (box: BoxId): string => `quoin-${box.replaceAll("-", "").slice(-4).toLowerCase()}`;
 
-/** `local`: as the network knows it, without ".local". */
+/** Lists the DNS names and IP addresses of this box. `local`: its name on the network, without ".local". */
 export function namesOfBox(configured: readonly string[], local: string): Names {
   const host = hostname().toLowerCase();
   const dns = [...configured, `${local}.local`, host, host.includes(".") ? host : `${host}.local`, "localhost"];
@@ -32,7 +33,7 @@ export function namesOfBox(configured: readonly string[], local: string): Names 
   return { dns: [...new Set(dns.filter(isDnsName))], ip: [...new Set(ip)].slice(0, mostAddresses) };
 }
 
-/** Exactly, or by the one star that browsers accept: for one label, the first. */
+/** Says whether names cover a host: exactly, or by the one star that browsers accept, for the first label. */
 export function covers(names: readonly string[], host: string): boolean {
   const asked = host.toLowerCase();
   return names.some(
@@ -40,6 +41,6 @@ export function covers(names: readonly string[], host: string): boolean {
   );
 }
 
-/** "https://192.0.2.7:8443/admin" → "https://print.school.example:8443/admin". */
+/** Replaces the host of an address: "https://192.0.2.7:8443/admin" → "https://print.school.example:8443/admin". */
 export const atName = (address: string, name: string): string =>
   address.replace(/^(\w+:\/\/)(\[[^\]]*\]|[^:/]+)/, (_, scheme: string) => scheme + name);

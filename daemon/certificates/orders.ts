@@ -26,6 +26,7 @@ export interface OrdersParts {
 const firstPauseMs = 15 * 60_000;
 const longestPauseMs = 24 * 60 * 60_000;
 
+/** State of the ACME orders: the step under way, its proofs, and the time of the next try. */
 export class Orders {
   readonly #parts: OrdersParts;
   readonly #proofs = new Map<string, string>();
@@ -78,7 +79,7 @@ export class Orders {
     this.#step = "directory";
     try {
       const bundle = await this.#ordered(chosen);
-      // Another certificate was chosen meanwhile.
+      // Another certificate was chosen during the order.
       if (account() !== chosen) return;
       const { settings, accountKey } = chosen;
       await arrived(bundle, { settings, accountKey, failures: 0, triedAt: clock.now() });

@@ -2,7 +2,7 @@
 // both.
 import forge from "node-forge";
 
-/** DER; or what is wrong. */
+/** Reads the certificates and keys of a PFX file as DER, or says what is wrong. */
 export function readPfx(
   file: Uint8Array,
   passphrase: string,
@@ -24,7 +24,7 @@ export function readPfx(
   const keys = bags.filter(({ type }) => type === oids["pkcs8ShroudedKeyBag"] || type === oids["keyBag"]);
   return {
     certificates: bags.filter(({ type }) => type === oids["certBag"]).map(({ cert, asn1 }) => derOf(cert ? certificateToAsn1(cert) : asn1)),
-    // Keys of other kinds than RSA it hands over as they stand.
+    // The library hands over keys of other kinds than RSA unparsed.
     keys: keys.map(({ key, asn1 }) => derOf(key ? wrapRsaPrivateKey(privateKeyToAsn1(key as forge.pki.rsa.PrivateKey)) : asn1)),
   };
 }

@@ -59,6 +59,7 @@ ${base64}
   return { kind: "authority", type: "com.apple.security.root", name, hex: fingerprint.replaceAll(":", "").toLowerCase(), keys };
 }
 
+/** Writes the profile that installs the box's authority alone. */
 export const appleProfile = (authority: Authority): string => profile([authorityPayload(authority)]);
 
 /**
