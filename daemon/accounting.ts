@@ -30,7 +30,7 @@ export type Fact =
   | { readonly kind: "boxes"; readonly revision: number }
   /** A user got a message, or confirmed one; or an order of theirs changed. */
   | { readonly kind: "message"; readonly revision: number; readonly user: UserId }
-  /** Rows for the books were left in the outbox. `users`: those whose account or jobs they tell of. */
+  /** Rows for the ledger were left in the outbox. `users`: those whose account or jobs they tell of. */
   | { readonly kind: "rows"; readonly revision: number; readonly users: ReadonlySet<UserId> };
 
 export interface Accounting {
@@ -39,11 +39,11 @@ export interface Accounting {
    * with, which is never kept. Throws Fault store-unavailable or store-ambiguous.
    */
   propose<N extends CommandName>(command: Command<N>, shown?: string): Promise<Outcome<N>>;
-  /** From this box's projection, at once. */
+  /** Answers a query at once, from this box's projection. */
   ask<N extends QueryName>(query: Query<N>): Answer<N>;
   /** Every fact committed from now on. The answer stops the calls. `tell` must not throw and must not wait. */
   follow(tell: (fact: Fact) => void): () => void;
-  /** Rows not yet in the books, oldest first, with the revision they were committed at. Reads the whole outbox. */
+  /** Rows not yet in the ledger, oldest first, with the revision they were committed at. Reads the whole outbox. */
   rows(limit: number): readonly WaitingRow[];
   readonly revision: number;
 }
@@ -59,7 +59,7 @@ export const shownWith = (accounting: Accounting, shown: string): Accounting => 
   },
 });
 
-/** A row on its way to the books. */
+/** A row on its way to the ledger. */
 export interface WaitingRow {
   readonly row: Row;
   readonly revision: number;
@@ -69,7 +69,7 @@ export interface WaitingRow {
 
 /** Rows of the outbox looked at before others get their turn: some 10 ms. */
 const lookedAtAtOnce = 2_000;
-/** Records a trim looks at before others get their turn: each is parsed, and the books are asked for the old ones. Some 30 ms. */
+/** Records a trim looks at before others get their turn: each is parsed, and the ledger is asked for the old ones. Some 30 ms. */
 const judgedAtOnce = 1_000;
 /** Keys written by one trim; far below the engine's limit of operations. */
 const trimAtOnce = 256;
@@ -104,6 +104,7 @@ export interface AccountingDeps {
   readonly store?: Pick<StateStore, "commit">;
 }
 
+/** {@link Accounting} over this box's copy of the state, with the indexes of jobs and users that queries need. */
 export class BoxAccounting implements Accounting {
   readonly #deps: AccountingDeps;
   readonly #index: JobIndex;
@@ -209,8 +210,8 @@ export class BoxAccounting implements Accounting {
   }
 
   /**
-   * Forgets the records under a prefix that are `stale`; `name` is what follows the prefix. Others work in between, and what changes
-   * meanwhile is left for the next time.
+   * Forgets the records under a prefix that are `stale`; `name` is what follows the prefix.
+   * Others work in between, and a record that changes then is left for the next time.
    */
   async trim<P extends TrimmedPrefix>(
     prefix: P,
@@ -258,7 +259,7 @@ export class BoxAccounting implements Accounting {
     return forgotten;
   }
 
-  /** Every account of money as it stands. */
+  /** Lists every account of money with its current balance. */
   *accounts(): Iterable<Account> {
     for (const { value } of this.#deps.replica.scan("/q/account/")) {
       const account = JSON.parse(value) as Account;

@@ -154,7 +154,7 @@ async function startOnce(options: BoxOptions, before: RestartState | undefined, 
   }
 }
 
-/** Into the data directory of a stopped box. */
+/** Restores a backup into the data directory of a stopped box. */
 export const restoreBox = (file: string, data: string, asked: RestoreInput): ReturnType<typeof restoreInto> =>
   restoreInto(file, data, { engine: restoring, newId }, asked).catch((error: unknown) => Promise.reject(explained(error)));
 
@@ -298,7 +298,7 @@ function keepRecorded(
   parts.shutdown.add("recorded settings", recordChanges(settings, record, { clock, log: parts.log }).stop);
 }
 
-/** The boxes it fetches documents from, and asks what became of its own jobs where its books do not say. */
+/** The boxes that this one fetches documents from, and asks what became of its own jobs where its ledger does not say. */
 const othersOf = ({ clustered }: Engine): Pick<Parameters<typeof startPrinting>[0], "others" | "voters"> =>
   clustered ? { others: clustered, ...(clustered.voter ? {} : { voters: clustered.voters }) } : {};
 
@@ -367,7 +367,7 @@ interface LedgerParts {
   readonly shutdown: Shutdown;
 }
 
-/** Commands are decided from here on, and what they leave goes into the books. */
+/** Starts deciding commands, whose rows go into the ledger. */
 async function openLedger(engine: Engine, parts: LedgerParts) {
   const past = { isKnown: () => true };
   const { accounting, access } = await openAccounting(engine, { ...parts, past });

@@ -11,9 +11,9 @@ import { levelOf, ownLevel } from "./state/levels.ts";
 
 interface IdentityParts {
   readonly data: string;
-  /** The boxes that stand in the store. */
+  /** The boxes that the store has records of. */
   readonly known: readonly BoxId[];
-  /** At the first start. */
+  /** Makes the box's id at the first start. */
   readonly newId: () => string;
   readonly now: () => number;
 }
@@ -25,7 +25,7 @@ interface IdentifyParts extends Omit<IdentityParts, "known"> {
   };
   readonly books: { hasMoney(): boolean };
   readonly currency: string;
-  /** Told how to find out, from now on. */
+  /** Gets its `moved` here, which says from then on whether money has moved. */
   readonly money: { moved: () => boolean };
 }
 
@@ -95,7 +95,10 @@ export const newerThanThis = (meta: Pick<Meta, "level">): Fault | undefined =>
         { retry: "never" },
       );
 
-/** Full books beside an empty store: every balance would be 0, and new rows would contradict the old ones. Throws Fault data-damaged. */
+/**
+ * Refuses a ledger with rows beside an empty store: every balance would be 0, and new rows would contradict the old ones.
+ * Throws Fault data-damaged.
+ */
 export function refuseLostStore(data: string, inUse: boolean, rows: number): void {
   if (!inUse && rows > 0)
     throw damaged(`The books hold ${rows} rows, but the store in ${join(data, "store")}, where the balances stand, is gone or empty`);

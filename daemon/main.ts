@@ -28,7 +28,7 @@ process.on("uncaughtException", (error) => {
   process.exit(3);
 });
 
-// Store and ledger contain names and titles, which other accounts of the machine must not read, whoever made the data directory.
+// Store and ledger contain names and titles, which other accounts of the machine must not read, whichever account made the data directory.
 process.umask(0o077);
 
 const argv = process.argv.slice(2);
@@ -36,7 +36,7 @@ const command = commandAt(argv);
 if (argv[command] === "run") await runBox(argv.toSpliced(command, 1));
 else process.exitCode = await commandLine(argv);
 
-/** Options may stand before the command, each with its value. */
+/** Finds the index of the command among the arguments: options may come before it, each with its value. */
 function commandAt(args: readonly string[]): number {
   const flags = new Set(["--", "--json", "--help", "--version"]);
   let at = 0;

@@ -38,7 +38,10 @@ export interface ClusterBooks {
   readonly allHave: () => number;
 }
 
-/** The store keeps what is not in the books yet under `incarnation`. */
+/**
+ * Starts copying rows from the outbox to the ledger, and verifying the ledger.
+ * The store keeps what is not in the ledger yet under `incarnation`.
+ */
 export function keepBooks(parts: KeepingParts): { keeper: Keeper; verifier: Verifier } {
   const { books, accounting, together, clock, log, shutdown } = parts;
   const keeper = new Keeper({

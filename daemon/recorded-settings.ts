@@ -19,7 +19,7 @@ export interface SettingsRecord {
   readonly newId: () => string;
 }
 
-/** All that the ledger holds of a lone box's settings. */
+/** Records all that the ledger holds of a lone box's settings. */
 export async function recordSettings({ accounting, box, config, keys, newId }: SettingsRecord): Promise<void> {
   const by: Actor = { kind: "box", name: box };
   const { currency } = config;
@@ -28,7 +28,10 @@ export async function recordSettings({ accounting, box, config, keys, newId }: S
   await accounting.propose({ name: "report-box", by, box, issuer: config.receipts.issuer ?? "", keys });
 }
 
-/** In a cluster only the notifications that were changed: the others may have been set at another box. */
+/**
+ * Records the default notifications of the settings.
+ * In a cluster only those that were changed: the others may have been set at another box.
+ */
 export async function recordNotices({ accounting, box, config }: SettingsRecord, changed: readonly string[]): Promise<Refusal | undefined> {
   const notices = noticesAfter(accounting.ask({ name: "notices" }), noticesOf(config), changed);
   if (notices === undefined) return undefined;

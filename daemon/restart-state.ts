@@ -23,6 +23,7 @@ interface NextLife {
 /** The answer that says so goes out first. */
 const answerMs = 200;
 
+/** Creates the acts that restart the box, with or without a restore, a moment later so that the answer can leave first. */
 export function nextLife(clock: Pick<Clock, "after">): NextLife {
   const asked = Promise.withResolvers<void>();
   let decided: Decision | undefined;

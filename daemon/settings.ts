@@ -25,7 +25,7 @@ import { Fault } from "./runtime/faults.ts";
 import { replaceFile } from "./runtime/files.ts";
 import { decodeText } from "./runtime/text.ts";
 
-/** In the data directory. */
+/** Name of the box's own settings file, in the data directory. */
 export const ownName = "settings.yaml";
 /** Name of the settings with which the box could not start. */
 const refusedName = "settings.refused.yaml";
@@ -66,7 +66,7 @@ export interface SettingState extends Setting {
 export interface SettingsChange {
   /** Setting → typed text; null: its default. */
   readonly values: Readonly<Record<string, string | null>>;
-  /** The revision that was looked at; a setting changed since then is refused. Absent: whatever stands there. */
+  /** The revision that was looked at; a setting changed since then is refused. Absent: any revision. */
   readonly since?: number;
   readonly by: string;
   /** ms since 1970. */
@@ -79,7 +79,7 @@ export type SettingsRefusal = Refusal & { readonly misfits?: readonly SettingPro
 const misfitsOf = ({ config, written }: LayeredConfig, { judge }: SettingsSources): string[] =>
   judge(config).map(({ setting, sentence }) => [written.get(setting)?.file, sentence].filter((part) => part !== undefined).join(": "));
 
-/** Throws Fault config-invalid with every problem and what to do. */
+/** Reads the box's own settings file and that of --config. Throws Fault config-invalid with every problem and what to do. */
 export async function readSettings(asked: SettingsSources): Promise<BoxSettings> {
   const own = await textOf(join(asked.data, ownName));
   const given = asked.file === undefined ? undefined : await textOf(asked.file);
@@ -97,7 +97,7 @@ export async function readSettings(asked: SettingsSources): Promise<BoxSettings>
   return new BoxSettings(asked, loaded, { ...defined({ own, given }) });
 }
 
-/** Back to what the box ran with; what it could not start with stays beside it. false: that is what it ran with. */
+/** Restores the settings that the box ran with; those it could not start with stay beside them. false: they are the same. */
 export async function undoSettings(data: string, before: string | undefined): Promise<boolean> {
   const file = join(data, ownName);
   const now = await textOf(file);
@@ -113,6 +113,7 @@ interface Texts {
   readonly given?: string;
 }
 
+/** The settings in force, and the changes that wait for the next start. */
 export class BoxSettings {
   /** Settings with which the box runs. */
   readonly config: Config;

@@ -42,7 +42,8 @@ export interface TrimmingParts {
 }
 
 /**
- * Trimming by a wrong clock does no harm: a receipt goes only when the books hold what its command did, and they are asked before
+ * Deletes the records that are no longer needed, and counts them.
+ * Trimming by a wrong clock does no harm: a receipt goes only when the ledger holds what its command did, and the ledger is asked before
  * anything is done. A release leaves no row under its own id: its receipt goes when its job has left the state, for what is not there
  * cannot be released once more. Of any other command that left no row nothing else would know: its receipt stays.
  */
@@ -81,7 +82,7 @@ export async function trimStore({
   return { receipts, locks, sessions };
 }
 
-/** From the future is old as well: it was made by a clock that has been set back since. */
+/** Says whether a record is old. One from the future is old as well: it was made by a clock that has been set back since. */
 const isOldAt =
   (now: number) =>
   (at: number, keptMs: number): boolean =>
