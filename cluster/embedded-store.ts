@@ -125,7 +125,7 @@ class LmdbStore implements EmbeddedStore {
     if (at === undefined || at === revision) return { revision, items: this.#items(prefix, after, limit) };
     if (at > revision) throw new RangeError(`revision ${at} is not yet written; the store is at ${revision}`);
     if (at < compacted) throw new RevisionCompacted(compacted);
-    // Backwards from now: the first change after `at` says what stood there.
+    // Backwards from now: the first change after `at` says what the value was then.
     const before = new Map<string, KeyChange["before"]>();
     for (let next = at + 1; next <= revision; next++) {
       for (const change of this.#file.version(next) ?? []) {

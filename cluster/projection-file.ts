@@ -50,7 +50,7 @@ export class ProjectionFile {
   /** Not to let go any more. */
   #keep: (() => void) | undefined;
 
-  /** `discarded` is told when what stood there could not be used. */
+  /** `discarded` is called when the existing file could not be used. */
   constructor(directory: string, clock: ProjectionClock, discarded: (why: string) => void) {
     this.#clock = clock;
     mkdirSync(directory, { recursive: true, mode: 0o700 });

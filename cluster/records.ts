@@ -1,4 +1,4 @@
-// Names of the records in the data file: `k<key>` the key as it is now, `h<revision>` what one revision changed and what stood there
+// Names of the records in the data file: `k<key>` the key as it is now, `h<revision>` what one revision changed and what was there
 // before, `s` the summary. The letters keep the three kinds apart in one tree; `h` sorts first, so forgetting old revisions frees the left
 // edge. A copy of a store has only keys, and `p`: its revision.
 import { headerBytes, seal, sumOf } from "./record-checksum.ts";

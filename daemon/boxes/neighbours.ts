@@ -29,7 +29,7 @@ export interface Health {
 
 export interface NeighbourStatus {
   readonly health?: Health;
-  /** Revisions that stood here and not there when it answered last. */
+  /** Revisions that this box had and that one lacked when it answered last. */
   readonly behind?: number;
   /** Time of its last answer, ms since 1970. */
   readonly at?: number;

@@ -118,7 +118,7 @@ export class Overlay {
     this.#drafted = [];
   }
 
-  /** The copy shows by now what entries up to this one did. Answers the keys it is seen through at from now on, with what stood over them. */
+  /** The copy shows by now what entries up to this one did. Answers the keys it is seen through at from now on, with what lay over them. */
   uncover(drained: number): readonly { readonly key: string; readonly was: string | undefined }[] {
     const uncovered: { key: string; was: string | undefined }[] = [];
     let done = 0;

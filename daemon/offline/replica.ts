@@ -1,6 +1,6 @@
 // The state as this box shows it: its copy of the keys, the additions of its journal, and accounts as they can be spent here; with every
-// change, in order. Revisions of the box's own are fractions after the revision of the copy that they followed, so that code that waits for a
-// revision need not know of journals.
+// change, in order. Revisions of the box's own are fractions after the revision of the copy that they followed, so that code that waits for
+// a revision need not know of journals.
 import type { AccountId } from "../domain/ids.ts";
 import { keys } from "../state/keys.ts";
 import { type Changes, type Copy, epochIn, type OfflineContext, type KeyChange, type KeyText, type Text } from "./copy.ts";
@@ -135,7 +135,7 @@ export class OwnReplica implements Copy {
     const uncovered = isEpoch ? overlay.uncover(epochIn(copy, box).drained) : [];
     if (isEpoch) this.#turned = revision;
     const told = new Map<string, string | undefined>();
-    const shows = new Set(uncovered.map(({ key }) => key)); // told only where it is another than what stood over it
+    const shows = new Set(uncovered.map(({ key }) => key)); // told only where it is another than what lay over it
     for (const { key, value } of changes) {
       const account = this.#accountOf(key);
       if (account !== undefined) told.set(keys.account(account), this.get(keys.account(account))?.value);

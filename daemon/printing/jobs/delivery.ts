@@ -213,7 +213,7 @@ async function supervise(
     stopTimer = clock.after(next.until - now, step);
   };
   let latest: Progress = { state: "sending" };
-  /** Reasons why the printer stood still when the job was stopped: afterwards it reports only the cancellation. */
+  /** Reasons why the printer had halted when the job was stopped: afterwards it reports only the cancellation. */
   let standstill: readonly string[] = [];
   const progress = (now: Progress): void => {
     if (ended.signal.aborted) return;

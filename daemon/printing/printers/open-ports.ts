@@ -1,5 +1,5 @@
-// Finds other ports at which a printer takes documents: any client that reaches them prints past the box. A firewall's rules for others cannot be
-// seen from here, so an open port is reported, and the operator closes it or admits this box alone.
+// Finds other ports at which a printer takes documents: any client that reaches them prints past the box. A firewall's rules for others
+// cannot be seen from here, so an open port is reported, and the operator closes it or admits this box alone.
 import { connect } from "node:net";
 import { deviceOf, type Printer } from "../../domain/printing.ts";
 import type { Clock } from "../../runtime/clock.ts";

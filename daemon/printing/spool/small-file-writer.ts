@@ -1,6 +1,6 @@
-// Seals and writes small documents, durably, in a worker thread: one hand-over and one sync for all that came since the last. Node's own pool
-// wakes a thread for each call (open, write, sync, close); that and the sealing took half of the time in which the box's thread takes a
-// one-page job. The thread ends after some minutes without a document.
+// Seals and writes small documents, durably, in a worker thread: one hand-over and one sync for all that came since the last. Node's own
+// pool wakes a thread for each call (open, write, sync, close); that and the sealing took half of the time in which the box's thread takes
+// a one-page job. The thread ends after some minutes without a document.
 import { once } from "node:events";
 import { Worker } from "node:worker_threads";
 import { assert } from "../../domain/bug.ts";

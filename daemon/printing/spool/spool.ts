@@ -66,7 +66,7 @@ export class Spool {
   private readonly entriesSync: DirectorySync;
   private readonly smallFiles: SmallFileWriter;
   private readonly numbers: JobNumbers;
-  /** Files that stood here at start and are not counted yet hold undefined. */
+  /** Files that were here at start and are not counted yet hold undefined. */
   private readonly entries: Map<JobId, Entry | undefined>;
   private readonly tags = new Map<string, string>();
   private readonly writing = new Map<JobId, SpoolWriter>();
@@ -75,7 +75,7 @@ export class Spool {
   /** Pictures of first pages. */
   readonly pictures: Pictures;
   private closing: Promise<void> | undefined;
-  /** Resolves when quotas know every file that stood here at start. Until then they count what was seen so far. */
+  /** Resolves when quotas know every file that was here at start. Until then they count what was seen so far. */
   readonly counted: Promise<void>;
 
   private constructor(parts: SpoolParts, directory: DirectorySync, numbers: JobNumbers, ids: readonly JobId[], drawn: readonly JobId[]) {
@@ -273,7 +273,7 @@ export class Spool {
     return tag;
   }
 
-  /** Tells the quotas what stood here at start: the slot says who, the size how much. */
+  /** Tells the quotas what was here at start: the slot says who, the size how much. */
   private async count(ids: readonly JobId[]): Promise<void> {
     const queue = ids.values();
     const reader = async (): Promise<void> => {

@@ -42,7 +42,7 @@ export interface Progress {
   readonly reasons?: readonly string[];
   /** Jobs before this one at this box, while it waits; absent: the printer has another sender's job. */
   readonly ahead?: number;
-  /** Said by delivery once a printer has stood still for long: the person may wait, or stop and be refunded. */
+  /** Said by delivery once a printer has been stopped for long: the user may wait, or stop and be refunded. */
   readonly mayStop?: boolean;
   /** The printer has stopped with the whole document, and cannot be told to drop it. */
   readonly keeps?: true;
