@@ -5,10 +5,13 @@ import { join } from "node:path";
 import { Clouds } from "../clouds/clouds.ts";
 import type { Config, Listen } from "../../config/index.ts";
 import type { Accounting } from "../accounting.ts";
+import { pageAddress } from "../api/address.ts";
+import { setupNotice } from "../api/setup.ts";
 import type { Deps } from "../api/deps.ts";
 import { startApi } from "../api/index.ts";
 import { type Books, type Keeper, Reading, type Verifier } from "../books/index.ts";
 import type { BoxRecord, BoxRole } from "../domain/box.ts";
+import { defined } from "../domain/defined.ts";
 import { approvalOf, type BoxId, type CommandId, refundOf, type TerminalName } from "../domain/ids.ts";
 import type { CutOff } from "../domain/cut-off.ts";
 import { isMoneyRow } from "../domain/ledger.ts";
@@ -57,7 +60,6 @@ import type { Random } from "../runtime/random.ts";
 import type { Shutdown } from "../runtime/shutdown.ts";
 import type { TerminalVisits } from "../scans/terminal-visits.ts";
 import type { BoxSettings } from "../settings.ts";
-import { type Language, say } from "../words/index.ts";
 import { type AdvertisedQueues, advertisedQueues } from "./advertised-queues.ts";
 import { announce, isOpen } from "./announcement.ts";
 import { backupsOf, nightlyBackupsOf } from "./backups.ts";
@@ -170,8 +172,8 @@ export async function startListeners(parts: ListenersParts): Promise<Listeners> 
   shutdown.add("api", () => api.stop());
   Object.assign(addresses, api.addresses);
   parts.printing.guard.listens(Object.values(portsOf(addresses)));
-  const local = await announced(parts, certificates, addresses, queues);
-  return { addresses, notice: noticeOf(setup.notice(addresses, config.language), { certificates, local, language: config.language }) };
+  await announceBox(parts, certificates, addresses, queues);
+  return { addresses, notice: setupNotice({ setup, certificates }, addresses, config.language).text };
 }
 
 /** Boxes that may update: a removed one has no turn. */
@@ -212,15 +214,15 @@ function announcedEndpoint({ config, listen }: ListenersParts): Listen & { reado
   return safe ? { ...safe, scheme: "https" } : { ...(listen.http ?? config.listen.http), scheme: "http" };
 }
 
-/** Answers the page's address by its name on this network; undefined: it is not announced. */
-async function announced(
+/** Announces the box and its queues on its own network, where it has a name there. */
+async function announceBox(
   parts: ListenersParts,
   certificates: Certificates,
   addresses: Addresses,
   queues: AdvertisedQueues,
-): Promise<string | undefined> {
+): Promise<void> {
   const { local } = certificates.state();
-  if (local === undefined) return undefined;
+  if (local === undefined) return;
   const { scheme, host } = announcedEndpoint(parts);
   const at = addresses[scheme] ?? "";
   const goodbye = await announce({
@@ -231,25 +233,6 @@ async function announced(
     log: parts.log.child("announce"),
   });
   parts.shutdown.add("announcement", goodbye);
-  return atName(at, local);
-}
-
-/** Text for the machine's console until there is an administrator: the address, the code, and how to recognise this box. */
-function noticeOf(
-  first: string | undefined,
-  {
-    certificates,
-    local,
-    language,
-  }: { readonly certificates: Certificates; readonly local: string | undefined; readonly language: Language },
-): string | undefined {
-  if (first === undefined) return undefined;
-  const { authority } = certificates.state();
-  return [
-    first,
-    ...(local === undefined ? [] : [say(language, "setup.console.local", { page: `${local}/admin` })]),
-    ...(authority === undefined ? [] : [say(language, "setup.console.fingerprint", { fingerprint: authority.fingerprint })]),
-  ].join("\n");
 }
 
 interface ListenerParts {
@@ -261,6 +244,13 @@ interface ListenerParts {
   readonly present: SignedInPeople;
   readonly startedAt: number;
 }
+
+/** Gives pages that listen on every interface the machine's present address: DHCP may answer after the start, or with another address. */
+const addressesNow = (atStart: Addresses, { http, https }: ListenersParts["listen"]): Addresses => ({
+  ...atStart,
+  http: atStart.http && pageAddress(atStart.http, http.host),
+  ...defined({ https: atStart.https && https && pageAddress(atStart.https, https.host) }),
+});
 
 function statusIn(
   parts: ListenersParts,
@@ -292,7 +282,7 @@ function statusIn(
     },
     clock: () => parts.time.trust(),
     ready: () => addresses.http !== "",
-    addresses: () => told(addresses, certificates.publicName),
+    addresses: () => told(addressesNow(addresses, parts.listen), certificates.publicName),
   });
 }
 

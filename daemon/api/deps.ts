@@ -106,7 +106,7 @@ export interface Deps {
   readonly present: Pick<SignedInPeople, "seen" | "left">;
   readonly deletions: Pick<Deletions, "begin" | "has" | "canUndo" | "undo">;
   readonly privacy: Pick<Privacy, "clearRows" | "applySoon" | "erase" | "fileOf">;
-  readonly setup: Pick<Setup, "isOpen" | "check" | "done" | "notice">;
+  readonly setup: Pick<Setup, "isOpen" | "check" | "done" | "code">;
   readonly registration: Pick<Registration, "isOpen" | "domains" | "begin" | "finish">;
   readonly visits: Pick<Visits, "isOpen" | "queue" | "begin" | "codeOf">;
   readonly mailer: Pick<Mailer, "isSetUp" | "servers" | "pending" | "attempt" | "retry" | "send">;

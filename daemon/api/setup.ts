@@ -1,12 +1,46 @@
 // Makes the first administrator of a box.
+import { atName } from "../certificates/names.ts";
 import type { UserId } from "../domain/ids.ts";
 import { defined } from "../domain/defined.ts";
 import { isRefusal, refuse } from "../domain/refusal.ts";
 import { uuidv7 } from "../runtime/random.ts";
+import { type Language, say } from "../words/index.ts";
 import type { setupRoutes } from "./contract/setup.ts";
+import type { Deps } from "./deps.ts";
 import type { Handlers } from "./handler.ts";
 import { openSession } from "./session.ts";
 
+/** Content of a box's own screen. */
+interface SetupNotice {
+  /** Addresses of the pages: by number, and by the name on the local network. */
+  readonly pages: string[];
+  /** Sentences with address, code and fingerprint; absent once the box has an administrator. */
+  readonly text?: string;
+  /** Address of the first page with the code in it, for a QR code. */
+  readonly link?: string;
+}
+
+/** Tells where the box is found, and until it has an administrator how to become one. */
+export function setupNotice(
+  { setup, certificates }: Pick<Deps, "setup" | "certificates">,
+  { http, https: page = http }: { readonly http: string; readonly https?: string | undefined },
+  language: Language,
+): SetupNotice {
+  const { local, authority } = certificates.state();
+  const byName = local === undefined ? [] : [atName(page, local)];
+  const pages = [page, ...byName];
+  const code = setup.code();
+  if (code === undefined) return { pages };
+  const sentences = [
+    say(language, "setup.console", { page: `${page}/admin`, code }),
+    ...byName.map((each) => say(language, "setup.console.local", { page: `${each}/admin` })),
+    ...(authority === undefined ? [] : [say(language, "setup.console.fingerprint", { fingerprint: authority.fingerprint })]),
+  ];
+  // A fragment is sent to no server, and so is in no log.
+  return { pages, text: sentences.join("\n"), link: `${page}/admin#code=${code}` };
+}
+
+/** Handlers of the routes by which a box gets its first administrator. */
 export const setupHandlers: Handlers<typeof setupRoutes> = {
   "GET /api/v1/setup": async (deps) => ({
     open: deps.setup.isOpen(),
@@ -16,11 +50,7 @@ export const setupHandlers: Handlers<typeof setupRoutes> = {
     language: deps.language,
   }),
 
-  "GET /api/v1/setup/notice": async (deps, { language }) => {
-    const { http, https } = await deps.status();
-    const text = deps.setup.notice({ http, ...defined({ https }) }, language);
-    return defined({ text });
-  },
+  "GET /api/v1/setup/notice": async (deps, { language }) => setupNotice(deps, await deps.status(), language),
 
   "POST /api/v1/setup": async (deps, { body, browser }) => {
     if (!deps.setup.isOpen()) return refuse("already-claimed");

@@ -10,14 +10,13 @@ import { triesPerReader } from "../domain/user.ts";
 import type { Clock } from "../runtime/clock.ts";
 import { replaceFile } from "../runtime/files.ts";
 import type { Random } from "../runtime/random.ts";
-import { type Language, say } from "../words/index.ts";
 import { SignInAttempts } from "./tries.ts";
 
 export interface Setup {
   /** Says whether the box has no administrator yet. */
   isOpen(): boolean;
-  /** Text for the machine's console until then: the address, and the code. */
-  notice(at: { readonly http: string; readonly https?: string }, language: Language): string | undefined;
+  /** Returns the code until then, as people read it: `ABCDE-23467`. */
+  code(): string | undefined;
   /** `place`: the address it came from. Wrong ones are counted; undefined: it is right. */
   check(code: string, place: string): Promise<Refusal | undefined>;
   /** Forgets the code: the box has an administrator. */
@@ -51,10 +50,7 @@ export async function openSetup({ data, box, accounting, clock, random }: SetupP
   const tries = new SignInAttempts(accounting, clock, { kind: "box", name: box });
   return {
     isOpen,
-    notice: ({ http, https = http }, language) => {
-      if (code === undefined || !isOpen()) return undefined;
-      return say(language, "setup.console", { page: `${https}/admin`, code: code.replace(/^(.{5})/, "$1-") });
-    },
+    code: () => (isOpen() ? code?.replace(/^(.{5})/, "$1-") : undefined),
     check: async (given, place) => {
       const subjects = ["setup", `place.${encodeURIComponent(place)}`].map((subject) => ({ subject, limit: triesPerReader }));
       const right = await tries.attempt(subjects, () => (isOpen() && code !== undefined && isSame(given, code) ? true : undefined));

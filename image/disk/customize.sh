@@ -19,7 +19,7 @@ if [ "$2" = touch ]; then
 fi
 
 chroot "$new" systemctl --quiet enable systemd-networkd systemd-resolved systemd-timesyncd quoin \
-  quoin-network.path quoin-network.service quoin-screen.service quoin-update.path quoin-trial.service quoin-settle.service
+  quoin-network.path quoin-network.service quoin-display@tty1.service quoin-update.path quoin-trial.service quoin-settle.service
 # A reader is a keyboard, and a keyboard at a box is nobody's.
 chroot "$new" systemctl --quiet mask getty.target console-getty.service getty@.service serial-getty@.service ctrl-alt-del.target \
   rescue.service systemd-firstboot.service systemd-networkd-wait-online.service \

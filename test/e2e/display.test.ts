@@ -28,6 +28,7 @@ test("a new box shows its address and code, then its terminal, at each step of a
   await box.client.call("PUT /api/v1/terminals/{terminal}", { params, body: { printers: ["hall" as never] } });
   await box.client.call("POST /api/v1/terminals/{terminal}/devices", { params, body: { driver: "simulated-reader" } });
   await until(async () => /card/i.test(shown()), "the terminal asks for a card");
+  assert.ok(shown().endsWith(box.ready.http), "a technician reads the address at the foot");
   await box.quoin("sim", "card", "C0FFEE", "--terminal", "hall");
   await until(async () => shown().includes("Amélie"), "she is greeted");
   await box.stop();

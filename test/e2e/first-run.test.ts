@@ -179,8 +179,10 @@ test("another currency before money moved; two browsers, and the box restarted, 
       body: JSON.stringify({ code, login: "mallory", name: "Mallory", password: secret }),
     });
   const one = await openWindow(t, browser, { language: "en" });
-  await one.page.goto(`${box.ready.http}/admin`);
-  await one.page.getByLabel("Code of this box").fill(code);
+  // The QR code on the box's screen brings the code along.
+  const { link = "" } = await box.client.call("GET /api/v1/setup/notice", {});
+  await one.page.goto(link);
+  assert.equal(await one.page.getByLabel("Code of this box").inputValue(), code);
   await one.page.getByLabel("Your name").fill("Bernard");
   await one.page.getByLabel("Login").fill("bernard");
   await one.page.getByLabel(/Password, 8/).fill(secret);

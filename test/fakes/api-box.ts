@@ -318,7 +318,7 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
     setup: {
       isOpen: () => accounting.ask({ name: "claimed" }) === undefined,
       check: async (code) => (code === "RIGHT-CODE" ? undefined : refuse("setup-code-wrong")),
-      notice: () => undefined,
+      code: () => undefined,
       done: async () => undefined,
     },
     certificates: noCertificates(),

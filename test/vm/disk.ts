@@ -1,5 +1,6 @@
 // Moves the disk of a box into another computer: nobody reads it there, and its recovery key opens it.
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import { createReadStream } from "node:fs";
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
@@ -10,6 +11,9 @@ import type { Site } from "./site.ts";
 
 /** Login of a person of the box: it stands in every part of the data. */
 const secret = Buffer.from("amelie");
+
+/** Key of another box, which is on the stick before the first start. */
+export const otherKey = "AAAAA-CCCCC-DDDDD-EEEEE-FFFFF-GGGGG";
 
 /** Searches what lies behind the two slots. */
 async function isReadable(disk: string): Promise<boolean> {
@@ -22,6 +26,25 @@ async function isReadable(disk: string): Promise<boolean> {
   return false;
 }
 
+/** Starts a computer without a TPM again after a cut: its key is where the console says, and another box's key on the stick is kept. */
+export async function withoutTpm(site: Site, place: "stick" | "disk"): Promise<void> {
+  const { box, folder, say } = site;
+  const { key, recoveryKey } = await box.ask<{ key?: string; recoveryKey?: string }>("GET /api/v1/box/disk");
+  assert.equal(key, place);
+  await cutUnderLoad(site, 1, async () => {
+    assert.equal(await isReadable(join(folder, "disk.img")), false, "the data is not encrypted");
+    return site.start();
+  });
+  if (place === "stick") {
+    const onStick = (name: string): string =>
+      execFileSync("mtype", ["-i", join(folder, "QUOIN-KEY.img"), `::${name}`])
+        .toString()
+        .trim();
+    assert.deepEqual([onStick("quoin.key"), onStick("quoin-2.key")], [otherKey, recoveryKey]);
+  }
+  say(`without a TPM the key is on the ${place}, and the box starts with it`);
+}
+
 /** Pulls the cable and the disk while people print. `cut`: its number. */
 export async function moveDisk(site: Site, cut: number): Promise<void> {
   const { box, folder, say } = site;
@@ -30,7 +53,7 @@ export async function moveDisk(site: Site, cut: number): Promise<void> {
   await cutUnderLoad(site, cut, async () => {
     assert.equal(await isReadable(join(folder, "disk.img")), false, "the data can be read on a pulled disk");
     await rm(join(folder, "tpm"), { recursive: true });
-    const stick = await makeStick({ folder, label: "QUOIN-KEY", name: "quoin.key", text: `${recoveryKey.toLowerCase()}\r\n` });
+    const stick = await makeStick({ folder, label: "QUOIN-KEY", name: "quoin.key.txt", text: `${recoveryKey.toLowerCase()}\r\n` });
     return site.start([...stick, ...plugged("QUOIN-KEY")]);
   });
   assert.equal((await box.ask<{ key?: string }>("GET /api/v1/box/disk")).key, "tpm", "the new computer's own");

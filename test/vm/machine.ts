@@ -22,6 +22,7 @@ export interface MachineParts {
   readonly folder: string;
   /** More of QEMU's options: devices that are plugged in. */
   readonly devices?: readonly string[];
+  readonly hasTpm: boolean;
 }
 
 const diskBytes = 12 * 2 ** 30;
@@ -92,13 +93,14 @@ async function startTpm(folder: string): Promise<string> {
 interface PoweredOn {
   readonly folder: string;
   readonly options: readonly string[];
+  readonly hasTpm: boolean;
 }
 
-async function powerOn({ folder, options }: PoweredOn): Promise<{ readonly child: ChildProcess; readonly monitor: Monitor }> {
+async function powerOn({ folder, options, hasTpm }: PoweredOn): Promise<{ readonly child: ChildProcess; readonly monitor: Monitor }> {
   const socket = join(folder, "monitor");
   await rm(socket, { force: true });
-  const chip = await startTpm(folder);
-  const more = ["-chardev", `socket,id=tpm,path=${chip}`, "-tpmdev", "emulator,id=tpm,chardev=tpm", "-device", "tpm-crb,tpmdev=tpm"];
+  const chip = ["-tpmdev", "emulator,id=tpm,chardev=tpm", "-device", "tpm-crb,tpmdev=tpm"];
+  const more = hasTpm ? ["-chardev", `socket,id=tpm,path=${await startTpm(folder)}`, ...chip] : [];
   const child = spawn("qemu-system-x86_64", [...options, ...more, "-qmp", `unix:${socket},server=on,wait=off`], {
     stdio: ["ignore", "inherit", "inherit"],
   });
@@ -108,22 +110,25 @@ async function powerOn({ folder, options }: PoweredOn): Promise<{ readonly child
 
 export class Machine {
   readonly #folder: string;
-  readonly #options: readonly string[];
+  readonly #parts: PoweredOn;
   #child: ChildProcess;
   #monitor: Monitor;
   readonly startedAt = clock.monotonic();
   /** `before`: of former starts; `now`: of this one when it was last asked. */
   #processorSeconds = { before: 0, now: 0 };
 
-  private constructor({ folder, options }: PoweredOn, on: { readonly child: ChildProcess; readonly monitor: Monitor }) {
-    this.#folder = folder;
-    this.#options = options;
+  private constructor(parts: PoweredOn, on: { readonly child: ChildProcess; readonly monitor: Monitor }) {
+    this.#folder = parts.folder;
+    this.#parts = parts;
     this.#child = on.child;
     this.#monitor = on.monitor;
     void this.#restart();
   }
 
-  static async start({ folder, devices = [] }: MachineParts, ports: { readonly http: number; readonly ipp: number }): Promise<Machine> {
+  static async start(
+    { folder, devices = [], hasTpm }: MachineParts,
+    ports: { readonly http: number; readonly ipp: number },
+  ): Promise<Machine> {
     const options = [
       // This emulated processor starts the system quickest. Without the empty drive for discs, which the system would wait for.
       ...["-nodefaults", "-machine", "q35,smm=on,i8042=off", "-accel", "tcg,thread=multi", "-cpu", "Nehalem", "-smp", "2", "-m", "1024"],
@@ -140,14 +145,14 @@ export class Machine {
       ...["-device", "qemu-xhci,id=xhci", "-device", "i6300esb", "-vga", "std", "-display", "none"],
       ...["-serial", `file:${join(folder, "console.log")}`, "-no-reboot", ...devices],
     ];
-    return new Machine({ folder, options }, await powerOn({ folder, options }));
+    return new Machine({ folder, options, hasTpm }, await powerOn({ folder, options, hasTpm }));
   }
 
   /** Switches it off and on where its system restarts: in memory that was used before, the emulated firmware takes a minute longer. */
   async #restart(): Promise<void> {
     while ((await once(this.#child, "exit"))[0] === 0) {
       this.#processorSeconds = { before: this.#processorSeconds.before + this.#processorSeconds.now, now: 0 };
-      const { child, monitor } = await powerOn({ folder: this.#folder, options: this.#options });
+      const { child, monitor } = await powerOn(this.#parts);
       this.#child = child;
       this.#monitor = monitor;
     }
@@ -200,6 +205,13 @@ export class Machine {
 
   async picture(file: string): Promise<void> {
     await this.#monitor.ask("screendump", { filename: file, format: "png" });
+  }
+
+  /** Returns a picture of its monitor, to compare with another. */
+  async screen(): Promise<Buffer> {
+    const file = join(this.#folder, "screen.png");
+    await this.picture(file);
+    return readFile(file);
   }
 
   async plugStick(label: string): Promise<void> {

@@ -1,7 +1,7 @@
 // `npm run test:vm [-- --cuts 20 --pictures --guide] [IMAGE]`: starts the image in a virtual machine, and uses it as its first administrator does:
 // claims it, shows a card, prints, drops a coin in, updates it well and badly, and pulls its cable while people print. `--guide`
 // follows the manual's quick guide instead, step by step with its times. `--keep` leaves the machine's folder, and
-// `--kept FOLDER --steps card,coin` tries single steps on the machine in it.
+// `--kept FOLDER --steps card,coin` tries single steps on the machine in it. `--key stick` and `--key disk` try a computer without a TPM.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdir, mkdtemp, rm } from "node:fs/promises";
@@ -14,9 +14,9 @@ import { systemClock as clock } from "../../daemon/runtime/clock.ts";
 import { pictures } from "../e2e/browser.ts";
 import { openCoinLine } from "./coins.ts";
 import { cutPower } from "./cuts.ts";
-import { moveDisk } from "./disk.ts";
+import { moveDisk, otherKey, withoutTpm } from "./disk.ts";
 import { followGuide } from "./guide.ts";
-import { Machine, makeDisk, makeStick } from "./machine.ts";
+import { Machine, makeDisk, makeStick, plugged } from "./machine.ts";
 import { RemoteBox } from "./box.ts";
 import { inPrivateNetwork, serveNames } from "./private-network.ts";
 import { takeFirstPage, takeUpdates } from "./pictures.ts";
@@ -33,6 +33,7 @@ import {
   stickCode,
   stickLabel,
   touchScreen,
+  typeUnheard,
 } from "./site.ts";
 import { tryUpdates } from "./updates.ts";
 
@@ -44,6 +45,7 @@ const { values, positionals } = parseArgs({
     cuts: { type: "string", default: "2" },
     pictures: { type: "boolean" },
     guide: { type: "boolean" },
+    key: { type: "string" },
     keep: { type: "boolean" },
     kept: { type: "string" },
     steps: { type: "string" },
@@ -80,9 +82,15 @@ const stick = await makeStick({
   text: `code: ${stickCode}\nsettings:\n  language: en\n`,
 });
 const coins = await openCoinLine(folder);
-const devices = ["-device", "usb-kbd,id=reader,bus=xhci.0", "-device", "usb-tablet,bus=xhci.0", ...coins.devices, ...stick];
+const keyPlace = (["stick", "disk"] as const).find((each) => each === values.key);
+if (keyPlace !== values.key) throw new Error("--key is stick or disk");
+const keyStick =
+  keyPlace === "stick"
+    ? [...(await makeStick({ folder, label: "QUOIN-KEY", name: "quoin.key", text: otherKey })), ...plugged("QUOIN-KEY")]
+    : [];
+const devices = ["-device", "usb-kbd,id=reader,bus=xhci.0", "-device", "usb-tablet,bus=xhci.0", ...coins.devices, ...stick, ...keyStick];
 const start = async (more: readonly string[] = []): Promise<Machine> => {
-  const machine = await Machine.start({ folder, devices: [...devices, ...more] }, ports);
+  const machine = await Machine.start({ folder, devices: [...devices, ...more], hasTpm: keyPlace === undefined }, ports);
   machines.push(machine);
   return machine;
 };
@@ -92,9 +100,12 @@ const site: Site = {
   ...{ folder, printerPort: ports.printer, paper: printer.paper, say, image },
 };
 
-const steps: Readonly<Record<string, (on: Site) => Promise<void>>> = {
+type Steps = Readonly<Record<string, (on: Site) => Promise<void>>>;
+
+const usualSteps: Steps = {
   first: meet,
   claim,
+  keys: typeUnheard,
   furnish,
   ...(image.endsWith("-touch.img") ? { touch: touchScreen } : {}),
   ...(image.endsWith("-office.img") ? { office: sendWord } : {}),
@@ -105,6 +116,8 @@ const steps: Readonly<Record<string, (on: Site) => Promise<void>>> = {
   disk: (on: Site) => moveDisk(on, Number(values.cuts)),
   network: setNetwork,
 };
+
+const steps: Steps = keyPlace === undefined ? usualSteps : { first: meet, claim, furnish, disk: (on) => withoutTpm(on, keyPlace) };
 
 async function useBox(): Promise<void> {
   if (values.kept !== undefined) await comeBack(site);

@@ -63,7 +63,22 @@ export async function meet({ machine, box, say }: Site): Promise<void> {
 export async function claim({ box, say }: Site): Promise<void> {
   await box.ask("POST /api/v1/setup", { code: stickCode, login: "ada", name: "Ada", password });
   const { memoryBytes } = await box.ask<{ memoryBytes: number }>("GET /api/v1/status");
+  assert.ok(memoryBytes <= 200e6, `${memoryBytes} bytes of memory`);
   say(`claimed with that code, which is on its screen, too; the box uses ${Math.round(memoryBytes / 2 ** 20)} MiB of memory`);
+}
+
+/** Types a card's number while no program reads the keyboard: the text console would show every key that reached it. */
+export async function typeUnheard({ machine, say }: Site): Promise<void> {
+  const still = await patiently("a still screen", async () => {
+    const before = await machine.screen();
+    await clock.sleep(8_000);
+    return before.equals(await machine.screen()) ? before : undefined;
+  });
+  await machine.type(`${card.toLowerCase()}\n`);
+  await clock.sleep(1_000);
+  await machine.picture(join(pictures, "vm-no-terminal.png"));
+  assert.ok(still.equals(await machine.screen()), "keys of the reader are on the screen");
+  say("keys of a reader do not reach the console");
 }
 
 /** Signs in to a machine that was kept. */
@@ -141,7 +156,7 @@ async function showCard(machine: Machine, what: string, look: () => Promise<true
   });
 }
 
-/** Prints with a card. Keys of the reader reach the box and nothing else: the console of the system shows none of them. */
+/** Prints with a card, whose number is in no log. The monitor shows the terminal. */
 export async function printWithCard(site: Site): Promise<void> {
   const { machine, box, say } = site;
   const before = await papers(site);
@@ -150,9 +165,12 @@ export async function printWithCard(site: Site): Promise<void> {
     const { jobs } = await box.ask<{ jobs: { price?: unknown }[] }>("GET /api/v1/jobs?held=true");
     return jobs.every(({ price }) => price !== undefined) ? true : undefined;
   });
+  const idle = await machine.screen();
   await showCard(machine, "paper", async () => ((await papers(site)) > before ? true : undefined));
   assert.doesNotMatch(await machine.console(), new RegExp(card, "i"));
-  say("a card at the reader prints the document, and no console heard its number");
+  await patiently("the visit on the monitor", async () => (idle.equals(await machine.screen()) ? undefined : true), 60_000);
+  await machine.picture(join(pictures, "vm-terminal.png"));
+  say("a card at the reader prints the document, the monitor tells it, and no log has its number");
 }
 
 /** The slot opens for whoever shows a card, and the coin becomes credit. */

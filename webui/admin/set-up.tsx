@@ -44,11 +44,14 @@ function First({ box }: { readonly box: string }) {
   );
 }
 
+/** Reads the code in the address that the QR code on the box's screen holds. */
+const codeInLink = (): string => /^#code=([\w-]+)$/.exec(location.hash)?.[1] ?? "";
+
 /** `done` is given the recovery key of an appliance's disk. */
 function Form({ done }: { readonly done: (recoveryKey: string | undefined) => void }) {
   const { say, language } = useWords();
   const client = useQueryClient();
-  const [code, setCode] = useState("");
+  const [code, setCode] = useState(codeInLink);
   const [name, setName] = useState("");
   const [login, setLogin] = useState("");
   const [password, setPassword] = useState("");

@@ -12,8 +12,8 @@ export const setupRoutes = routes({
   },
   "GET /api/v1/setup/notice": {
     who: "owner",
-    summary: "Address and code for the first visitor, as the box tells them at its own screen; absent: it has an administrator",
-    answer: z.object({ text: z.string().exactOptional() }),
+    summary: "Content of the box's own screen: its addresses, and until it has an administrator the code, as `text` and in a `link`",
+    answer: z.object({ pages: z.array(z.string()), text: z.string().exactOptional(), link: z.string().exactOptional() }),
   },
   "POST /api/v1/setup": {
     who: "anyone",

@@ -29,24 +29,21 @@ async function opened(t: TestContext) {
   return { file: join(data, "secrets/setup-code"), open, claim, world };
 }
 
-const at = { http: "http://192.0.2.1:8080" };
-const codeIn = (notice = ""): string => /[A-Z0-9]{5}-[A-Z0-9]{5}$/.exec(notice)?.[0] ?? "none";
-
-test("the console says where to go and the code, the same after a restart, in a file of the owner's", async (t) => {
+test("a new box has a code, the same after a restart, in a file of the owner's", async (t) => {
   const { file, open } = await opened(t);
-  const first = (await open()).notice(at, "en");
-  assert.match(first ?? "", /http:\/\/192\.0\.2\.1:8080\/admin/);
-  assert.equal((await open()).notice(at, "en"), first);
+  const first = (await open()).code();
+  assert.match(first ?? "", /^[A-Z0-9]{5}-[A-Z0-9]{5}$/);
+  assert.equal((await open()).code(), first);
   assert.equal((await stat(file)).mode & 0o077, 0);
-  assert.ok((await readFile(file, "utf8")).trim() === codeIn(first).replace("-", ""));
+  assert.ok((await readFile(file, "utf8")).trim() === first?.replace("-", ""));
   await writeFile(file, "torn");
-  assert.notEqual(codeIn((await open()).notice(at, "en")), codeIn(first), "a damaged file is made anew");
+  assert.notEqual((await open()).code(), first, "a damaged file is made anew");
 });
 
 test("the code is taken as people type it; a wrong one is told, and the twenty-first must wait", async (t) => {
   const { open } = await opened(t);
   const setup = await open();
-  const code = codeIn(setup.notice(at, "en"));
+  const code = setup.code() ?? "";
   assert.equal(await setup.check(` ${code.toLowerCase().replace("-", " ")} `, "192.0.2.9"), undefined);
   for (let i = 0; i < 20; i++) assert.deepEqual(await setup.check("AAAAA-AAAAA", "192.0.2.9"), { refused: "setup-code-wrong" });
   assert.equal((await setup.check(code, "192.0.2.9"))?.refused, "locked", "even the right one, even after a restart");
@@ -56,7 +53,7 @@ test("the code is taken as people type it; a wrong one is told, and the twenty-f
 test("an administrator made by command is one, too: the code opens the box to nobody else", async (t) => {
   const { open, claim, world } = await opened(t);
   const setup = await open();
-  const code = codeIn(setup.notice(at, "en"));
+  const code = setup.code() ?? "";
   const by = { kind: "operator", name: "cli" } as const;
   world.must({ name: "add-user", by, user: "u-ann" as UserId, login: "ann", displayName: "Ann", limited: true });
   world.must({ name: "change-user", by, user: "u-ann" as UserId, change: { roles: ["administrator"] } });
@@ -68,15 +65,15 @@ test("an administrator made by command is one, too: the code opens the box to no
 test("claimed once: the second is refused, the code is gone, and stays gone", async (t) => {
   const { file, open, claim, world } = await opened(t);
   const setup = await open();
-  const code = codeIn(setup.notice(at, "en"));
+  const code = setup.code() ?? "";
   const user = claim("bernard");
   assert.ok(!isRefusal(user) && user.roles?.includes("administrator"));
   await setup.done();
   assert.deepEqual(claim("mallory"), { refused: "already-claimed" });
   assert.equal(setup.isOpen(), false);
-  assert.equal(setup.notice(at, "en"), undefined);
+  assert.equal(setup.code(), undefined);
   assert.equal((await setup.check(code, "192.0.2.9"))?.refused, "setup-code-wrong");
   await assert.rejects(stat(file), { code: "ENOENT" });
   world.must({ name: "close-user", by: { kind: "operator", name: "cli" }, user: "u-bernard" as UserId, jobs: [], reason: "left" });
-  assert.equal((await open()).notice(at, "en"), undefined, "an administrator who leaves does not open the box to the next passer-by");
+  assert.equal((await open()).code(), undefined, "an administrator who leaves does not open the box to the next passer-by");
 });

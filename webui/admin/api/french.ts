@@ -391,7 +391,7 @@ export const frenchSummaries: Readonly<Record<RouteName, string>> = {
   "DELETE /api/v1/session": "Se déconnecter",
   "GET /api/v1/setup": "Si personne ne s'occupe encore de ce boîtier",
   "GET /api/v1/setup/notice":
-    "L'adresse et le code pour le premier visiteur, comme le boîtier les montre sur son propre écran ; absents : il a un administrateur",
+    "Le contenu de l'écran du boîtier : ses adresses et, tant qu'il n'a pas d'administrateur, le code, dans `text` et dans `link`",
   "POST /api/v1/setup":
     "Devenir le premier administrateur, avec le code que le boîtier montre à sa console. Connecte ; refusé pour toujours ensuite",
   "GET /api/v1/first-run": "Jusqu'où la mise en service est arrivée",
