@@ -66,6 +66,14 @@ export function mirrorOf(targets: string, codename: string): string | undefined 
 
 /** Fetches and unpacks Debian's etcd in `folder`. Throws {@link StoreUnavailable} with a sentence when this machine cannot. */
 export function fetchEtcd(folder: string): string {
+  unpackEtcd(folder);
+  const binary = findEtcd(folder, undefined, "");
+  if (binary === undefined) throw new StoreUnavailable(`the etcd of Debian ${suite} does not run here, or is not ${supportedVersions}`);
+  return binary;
+}
+
+/** Unpacks the etcd of a Debian architecture, by default this machine's, in `folder`, and returns its path. Throws like {@link fetchEtcd}. */
+export function unpackEtcd(folder: string, architecture?: string): string {
   const codename = /^VERSION_CODENAME=(\w+)$/m.exec(readFileSync("/etc/os-release", "utf8"))?.[1] ?? "";
   const targets = run("apt-get", ["indextargets", "--format", "$(REPO_URI) $(CODENAME) $(COMPONENT)", "Created-By: Packages"]);
   const mirror = mirrorOf(targets, codename);
@@ -84,6 +92,7 @@ export function fetchEtcd(folder: string): string {
     "Dir::Etc::sourcelist": join(work, "source.sources"),
     "Dir::Etc::sourceparts": "-",
     "APT::Sandbox::User": "",
+    ...(architecture && { "APT::Architecture": architecture, "APT::Architectures": architecture }),
   };
   const options = Object.entries(own).flatMap(([name, value]) => ["-o", `${name}=${value}`]);
   run("apt-get", ["-qq", ...options, "update"], work);
@@ -94,9 +103,7 @@ export function fetchEtcd(folder: string): string {
   rmSync(join(folder, "usr"), { recursive: true, force: true });
   renameSync(join(work, "new", "usr"), join(folder, "usr"));
   rmSync(work, { recursive: true });
-  const binary = findEtcd(folder, undefined, "");
-  if (binary === undefined) throw new StoreUnavailable(`the etcd of Debian ${suite} does not run here, or is not ${supportedVersions}`);
-  return binary;
+  return join(folder, unpacked);
 }
 
 function run(program: string, args: readonly string[], cwd?: string): string {

@@ -1,5 +1,5 @@
-// Writes `quoin_VERSION_ARCH.deb` for this machine's processor: the product as image/npm-package.ts builds it, its packages, the pinned Node
-// and etcd, and a hardened service. `npm run deb -- [--quick] [FOLDER]`; --quick leaves out compression.
+// Writes `quoin_VERSION_ARCH.deb` for x86-64 or arm64: the product as image/npm-package.ts builds it, its packages, the pinned Node
+// and etcd, and a hardened service. `npm run deb -- [--arch amd64|arm64] [--quick] [FOLDER]`; --quick leaves out compression.
 import { execFileSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { chmod, copyFile, cp, lstat, mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
@@ -7,11 +7,13 @@ import { basename, dirname, join, relative, sep } from "node:path";
 import process from "node:process";
 import { parseArgs } from "node:util";
 import about from "../package.json" with { type: "json" };
+import { partsFor } from "./processor-parts.ts";
 
 const root = join(import.meta.dirname, "..");
 const sources = join(import.meta.dirname, "debian");
 const tree = join(root, "built", "debian");
-const architecture = { x64: "amd64", arm64: "arm64" }[process.arch as "x64"];
+const { values, positionals } = parseArgs({ options: { arch: { type: "string" }, quick: { type: "boolean" } }, allowPositionals: true });
+const { architecture, processor, project, node, etcd } = await partsFor(values.arch);
 
 /** Programs without which a box refuses a kind of document, and the letters of plain text. */
 const needs = [
@@ -30,7 +32,7 @@ interface LockedPackage {
 
 /** Folders of the packages that run in a box, below the project's. */
 async function productPackages(): Promise<readonly string[]> {
-  const lock = JSON.parse(await readFile(join(root, "node_modules/.package-lock.json"), "utf8")) as {
+  const lock = JSON.parse(await readFile(join(project, "node_modules/.package-lock.json"), "utf8")) as {
     readonly packages: Readonly<Record<string, LockedPackage>>;
   };
   return Object.entries(lock.packages).flatMap(([path, { dev, devOptional }]) => (dev || devOptional ? [] : [path]));
@@ -44,7 +46,7 @@ async function put(from: string, to: string, mode = 0o644): Promise<void> {
 }
 
 /** Compiled parts for other systems and processors, which packages bring along. */
-const otherMachines = new RegExp(`/prebuilds/(?!(\\w+-)?linux-${process.arch}$)[^/]+$`);
+const otherMachines = new RegExp(`/prebuilds/(?!(\\w+-)?linux-${processor}$)[^/]+$`);
 
 /** Sources, descriptions, tests and copies for browsers, which packages bring along and no box reads. */
 const unread = /\.(map|[mc]?ts|md|markdown|c|cc|cpp|h|musl\.node)$|\.(base64-\w+|standalone|bc)\.js$|jschardet\/dist\/|pdfmake\/build\//;
@@ -61,7 +63,7 @@ function isRead(file: string, of: string): boolean {
 
 /** Nested packages are copied with those that hold them, and chosen by themselves. */
 async function putPackage(path: string): Promise<void> {
-  const [from, to] = [join(root, path), join(tree, "usr/lib/quoin", path)];
+  const [from, to] = [join(project, path), join(tree, "usr/lib/quoin", path)];
   // Packages for other processors are not installed here.
   const isHere = await lstat(from).then(
     () => true,
@@ -97,11 +99,10 @@ await import("./npm-package.ts");
 for (const folder of ["cluster", "config", "daemon", "devices", "webui", "package.json"])
   await cp(join(root, "built", folder), join(tree, "usr/lib/quoin", folder), { recursive: true });
 for (const path of await productPackages()) await putPackage(path);
-await put(process.execPath, "usr/lib/quoin/bin/node", 0o755);
-const etcd = execFileSync(process.execPath, [join(root, "test/setup/bring-etcd.ts")], { encoding: "utf8" }).trim();
+await put(node, "usr/lib/quoin/bin/node", 0o755);
 await put(etcd, "usr/lib/quoin/bin/etcd", 0o755);
 for (const [name, licence] of [
-  ["node", join(dirname(process.execPath), "../LICENSE")],
+  ["node", join(dirname(node), "../LICENSE")],
   ["etcd", join(dirname(etcd), "../share/doc/etcd-server/copyright")],
 ] as const)
   if (existsSync(licence)) await put(licence, `usr/lib/quoin/bin/${name}.LICENSE`);
@@ -124,7 +125,6 @@ for (const script of ["postinst", "prerm", "postrm"]) await put(join(sources, sc
 await writeFile(join(tree, "DEBIAN/conffiles"), "/etc/quoin/quoin.yaml\n");
 await writeFile(join(tree, "DEBIAN/control"), control(await bytesIn(tree)));
 
-const { values, positionals } = parseArgs({ options: { quick: { type: "boolean" } }, allowPositionals: true });
 const file = join(positionals[0] ?? root, `quoin_${about.version}_${architecture}.deb`);
 const packing = values.quick ? ["-Znone"] : ["-Zxz", "-z6"];
 execFileSync("dpkg-deb", ["--root-owner-group", ...packing, "--build", tree, file], { stdio: ["ignore", 2, 2] });

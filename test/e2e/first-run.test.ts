@@ -208,6 +208,8 @@ test("another currency before money moved; two browsers, and the box restarted, 
   await two.page.getByRole("button", { name: "Continue" }).click();
   await two.page.getByRole("button", { name: "Continue without a printer" }).click();
   await heading(two.page, "What a page costs");
+  // A page goes on before the box has its step.
+  await until("the step", async () => ((await box.client.call("GET /api/v1/first-run", {})).step === "prices" ? true : undefined));
   await one.page.getByRole("button", { name: "Continue" }).click();
   await heading(one.page, "The first printer");
   await one.page.getByRole("button", { name: "Back" }).click();

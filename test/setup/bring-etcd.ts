@@ -1,10 +1,13 @@
 // `npm run etcd`: brings the etcd that a cluster needs, and says where it is. One that is here already stays.
+// `-- ARCHITECTURE FOLDER` unpacks that of another processor, for a package.
 import { join } from "node:path";
-import { fetchEtcd, findEtcd } from "../../cluster/etcd-binary.ts";
+import { fetchEtcd, findEtcd, unpackEtcd } from "../../cluster/etcd-binary.ts";
 
 const folder = join(import.meta.dirname, "../..", ".etcd");
+const [architecture, into] = process.argv.slice(2);
 try {
-  console.log(findEtcd(folder, process.env["QUOIN_ETCD"], process.env["PATH"] ?? "") ?? fetchEtcd(folder));
+  if (into !== undefined) console.log(unpackEtcd(into, architecture));
+  else console.log(findEtcd(folder, process.env["QUOIN_ETCD"], process.env["PATH"] ?? "") ?? fetchEtcd(folder));
 } catch (error) {
   console.error(`quoin: ${error instanceof Error ? error.message : error}`);
   process.exitCode = 3;

@@ -117,11 +117,12 @@ const usualSteps: Steps = {
   network: setNetwork,
 };
 
-const steps: Steps = keyPlace === undefined ? usualSteps : { first: meet, claim, furnish, disk: (on) => withoutTpm(on, keyPlace) };
+const steps: Steps = keyPlace === undefined ? usualSteps : { ...usualSteps, disk: (on) => withoutTpm(on, keyPlace) };
+const usualNames = keyPlace === undefined ? Object.keys(steps) : ["first", "claim", "furnish", "disk"];
 
 async function useBox(): Promise<void> {
   if (values.kept !== undefined) await comeBack(site);
-  const names = values.steps?.split(",") ?? Object.keys(steps);
+  const names = values.steps?.split(",") ?? usualNames;
   for (const name of names) {
     const step = steps[name];
     if (step === undefined) throw new Error(`there is no step ${name}: ${Object.keys(steps).join(", ")}`);

@@ -1,7 +1,7 @@
 // Tests the Debian package on a whole server: systemd boots a copy of this machine that ends with the test, in which the package is installed,
 // takes every kind of document inside its hardened service, is upgraded and removed, and leaves the data.
 import assert from "node:assert/strict";
-import { copyFile, readFile } from "node:fs/promises";
+import { copyFile, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import type { JobView } from "../../../daemon/api/contract/jobs.ts";
@@ -19,6 +19,9 @@ const oldDocument = "old-program.pcl";
 const oldTitle = "old";
 const all = [...documents, oldDocument].toSorted();
 const titles = [...documents, oldTitle].toSorted();
+
+/** Settings of another box on that server, whose cluster the service joins. */
+const firstSettings = "version: 1\nbox: { name: first }\ncluster: { listen: 127.0.0.1:9700 }\n";
 
 /** Runs in the copy once it is up. Each part of its output has a file of its own. */
 const script = `cd /root/asked
@@ -50,6 +53,16 @@ stat --format %U /var/lib/quoin/of-root > owner
 dpkg --purge quoin > purged 2>&1
 ls /var/lib/quoin > kept
 ls /usr/lib/quoin > left 2>&1
+rm -r /var/lib/quoin
+dpkg --install quoin.deb > /dev/null 2>&1
+answers
+first() { quoin "$@" --data /root/first; }
+first run --http 127.0.0.1:9080 --ipp 127.0.0.1:9631 --config first.yaml > first 2>&1 &
+for i in $(seq 120); do first status >/dev/null 2>&1 && break; sleep 1; done
+first user add hugo --name Hugo --unlimited
+first cluster init > joined 2>&1
+$(first cluster token | grep '^quoin cluster join') >> joined 2>&1
+quoin user list > users 2>&1
 `;
 
 test("installed on a server with systemd: it prices every kind of document, is upgraded, and leaves its data when it is removed", {
@@ -62,6 +75,7 @@ test("installed on a server with systemd: it prices every kind of document, is u
   await givePackage(folder);
   const found = await fixtures(all);
   for (const each of all) await copyFile(join(found, each), join(folder, "given", each));
+  await writeFile(join(folder, "given/first.yaml"), firstSettings);
   await runOnCopy(folder, script);
   const told = (name: string): Promise<string> => readFile(join(folder, "told", name), "utf8");
   const jobs = async (name: string): Promise<readonly string[]> =>
@@ -78,4 +92,5 @@ test("installed on a server with systemd: it prices every kind of document, is u
   assert.match(await told("kept"), /books\.sqlite/);
   assert.match(await told("purged"), /stay in \/var\/lib\/quoin/);
   assert.doesNotMatch(await told("left"), /daemon/);
+  assert.match(await told("users"), /hugo/, `installed anew, it joins a cluster: ${await told("joined")}${await told("first")}`);
 });

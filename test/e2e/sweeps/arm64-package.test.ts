@@ -1,0 +1,71 @@
+// Tests the Debian package for arm64 on an x86-64 machine: QEMU runs its Node, its compiled packages and its etcd, in namespaces of the test.
+import assert from "node:assert/strict";
+import { execFile } from "node:child_process";
+import { existsSync } from "node:fs";
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { test } from "node:test";
+import { promisify } from "node:util";
+import type { JobRow } from "../../../daemon/domain/ledger.ts";
+import { fixtures } from "../../fixtures/make.ts";
+import { needs, toolPath } from "../../setup/tools.ts";
+import { newDirectory, removeDirectory } from "../box-process.ts";
+import { givePackage } from "../server-copy.ts";
+
+const run = promisify(execFile);
+const libraries = "/usr/aarch64-linux-gnu";
+const emulator = toolPath("qemu-aarch64-static");
+const lacking =
+  emulator === undefined || !existsSync(`${libraries}/lib/libstdc++.so.6`) ? "needs qemu-user-static and libstdc++6-arm64-cross" : false;
+
+/** Beginning of an arm64 program, and the bits of it that count, as binfmt_misc reads them. */
+const magic = String.raw`\x7fELF\x02\x01\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x02\x00\xb7\x00`;
+const mask = String.raw`\xff\xff\xff\xff\xff\xff\xff\x00\xff\xff\xff\xff\xff\xff\xff\xff\xfe\xff\xff\xff`;
+
+/** Since Linux 6.7 a user namespace has a list of emulators of its own. The libraries go where converters in their sandbox find them. */
+const script = `set -e
+ip link set lo up
+mount -t binfmt_misc none /proc/sys/fs/binfmt_misc
+printf %s ':arm64:M::${magic}:${mask}:${emulator}:F' > /proc/sys/fs/binfmt_misc/register
+dpkg-deb --extract given/quoin.deb disk
+cp -a ${libraries}/lib disk/usr/lib/aarch64-linux-gnu
+ln -s aarch64-linux-gnu/ld-linux-aarch64.so.1 disk/usr/lib
+mount -t overlay overlay -o lowerdir=$PWD/disk/usr:/usr /usr
+export QUOIN_DATA=$PWD/data
+/usr/lib/quoin/bin/node -p process.arch > processor
+quoin run --http 127.0.0.1:8080 --ipp 127.0.0.1:8631 > log 2>&1 &
+for i in $(seq 300); do grep -q '"ready":true' log && break; sleep 1; done
+mkdir paper
+quoin price set default --mono 0.05 --color 0.20
+quoin printer add hall --uri folder:$PWD/paper
+quoin queue add school --pull hall --default
+quoin user add amelie --name Amelie --unlimited
+quoin cluster init
+lp -h localhost:8631 -d school -U amelie "$1"
+for i in $(seq 60); do quoin --json job list | grep -q '"price"' && break; done
+quoin job release 1 --printer hall
+for i in $(seq 60); do quoin ledger dump --json | tee rows | grep -q '"kind":"job"' && break; done
+quoin --json status > status
+`;
+
+test("the package for arm64 founds a cluster, and prints and charges a document", {
+  skip: needs("root", "lp", "ip") || lacking || (process.arch !== "x64" && "needs x86-64"),
+  timeout: 40 * 60_000,
+}, async (t) => {
+  const folder = await newDirectory();
+  t.after(() => removeDirectory(folder));
+  await givePackage(folder, "--arch", "arm64");
+  const document = join(await fixtures(["document-a4.pdf"]), "document-a4.pdf");
+  const read = (name: string): Promise<string> => readFile(join(folder, name), "utf8");
+  const apart = ["--user", "--map-root-user", "--mount", "--net", "--pid", "--fork", "--mount-proc", "--kill-child"];
+  await run("unshare", [...apart, "sh", "-c", script, "sh", document], { cwd: folder, env: { PATH: "/usr/sbin:/usr/bin" } }).catch(
+    async (error: { stderr: string }) => assert.fail(`${error.stderr}${await read("log").catch(() => "")}`),
+  );
+  assert.equal((await read("processor")).trim(), "arm64");
+  assert.equal((JSON.parse(await read("status")) as { store: { engine: string } }).store.engine, "etcd");
+  const rows = (await read("rows"))
+    .trim()
+    .split("\n")
+    .map((line) => JSON.parse(line) as Partial<JobRow>);
+  assert.equal(rows.find(({ kind }) => kind === "job")?.charged, 500, await read("log"));
+});
