@@ -20,19 +20,19 @@ export interface ComparedAccounting {
 /** Verifies the ledger in itself, letting others work in between; then, at one moment, beside the accounts. */
 export async function verifyBeside(
   books: VerifiableBooks,
-  standing: ComparedAccounting,
+  accounting: ComparedAccounting,
   breathe: PauseBetweenSlices,
 ): Promise<Verification> {
   const { verdict, ends } = await books.verifyGently(breathe);
   if (!verdict.ok) return verdict;
-  const sentence = disagreement(standing.accounts(), later(books, verdict.rows, standing), ends);
+  const sentence = disagreement(accounting.accounts(), later(books, verdict.rows, accounting), ends);
   return sentence === undefined ? verdict : { ok: false, sentence };
 }
 
 /** Rows that came since the verification, then those still in the outbox. */
-function* later(books: VerifiableBooks, verified: number, standing: ComparedAccounting): Iterable<Row> {
+function* later(books: VerifiableBooks, verified: number, accounting: ComparedAccounting): Iterable<Row> {
   yield* books.rowsAfter(verified);
-  for (const { row } of standing.rows(Number.POSITIVE_INFINITY)) yield row;
+  for (const { row } of accounting.rows(Number.POSITIVE_INFINITY)) yield row;
 }
 
 /** `later`: rows that may follow `ends`, some of which may be among them already. undefined: they agree. */

@@ -15,14 +15,14 @@ export interface Progress {
 
 export class Verifier {
   readonly #books: VerifiableBooks;
-  readonly #standing: ComparedAccounting;
+  readonly #accounting: ComparedAccounting;
   readonly #clock: Clock;
   #last: Verdict | undefined;
   #running: { readonly done: Promise<Verification>; rows: number; readonly of: number } | undefined;
 
-  constructor(books: VerifiableBooks, standing: ComparedAccounting, clock: Clock) {
+  constructor(books: VerifiableBooks, accounting: ComparedAccounting, clock: Clock) {
     this.#books = books;
-    this.#standing = standing;
+    this.#accounting = accounting;
     this.#clock = clock;
   }
 
@@ -50,7 +50,7 @@ export class Verifier {
     };
     // The first slice has somewhere to write how far it is.
     await Promise.resolve();
-    const verdict = await verifyBeside(this.#books, this.#standing, breathe).catch((error: unknown): Verification => {
+    const verdict = await verifyBeside(this.#books, this.#accounting, breathe).catch((error: unknown): Verification => {
       if (isFault(error, "data-damaged")) return { ok: false, sentence: error.message };
       throw error;
     });

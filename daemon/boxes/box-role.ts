@@ -49,7 +49,7 @@ export const clusterFiles = (data: string) => {
 };
 
 /** Reads this box's stored role; undefined: it works alone. */
-export async function readPlace(data: string): Promise<StoredRole | undefined> {
+export async function readRole(data: string): Promise<StoredRole | undefined> {
   const text = await readFile(file(data), "utf8").catch((error: NodeJS.ErrnoException) => {
     if (error.code === "ENOENT") return undefined;
     throw error;
@@ -58,7 +58,7 @@ export async function readPlace(data: string): Promise<StoredRole | undefined> {
 }
 
 /** Stores this box's role, durably: what the box is changes in this moment. */
-export async function writePlace(data: string, place: StoredRole): Promise<void> {
+export async function writeRole(data: string, place: StoredRole): Promise<void> {
   await makeDirectory(directory(data));
   await replaceFile(file(data), JSON.stringify(place));
 }

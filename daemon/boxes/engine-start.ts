@@ -19,10 +19,10 @@ import { type ClusterAccess, type Decide, type Engine, openAlone } from "./engin
 import { serveHere } from "./first-voter.ts";
 import { readCa, readIdentity } from "./identity-files.ts";
 import { type MembershipChangesParts, movesOf } from "./membership-changes.ts";
-import { type StoredRole, writePlace } from "./box-role.ts";
+import { type StoredRole, writeRole } from "./box-role.ts";
 import { renew, report } from "./renewal.ts";
 import { serveBecoming, serveBoxes } from "./voter-service.ts";
-import { type VoterStore, standing } from "./role-transition.ts";
+import { type VoterStore, completeTransition } from "./role-transition.ts";
 import { type JoinTokens, joinTokens } from "./tokens.ts";
 import { endingUpgrades, endWhenOutdated } from "./feature-upgrade.ts";
 import { paymentsThrough, servePayments } from "./remote-payments.ts";
@@ -70,7 +70,7 @@ export async function openEngine(parts: EngineParts): Promise<Engine> {
   let etcd: string | undefined;
   const serve = (place: StoredRole): Promise<VoterStore> =>
     serveHere({ ...parts, log: log.child("cluster"), etcd: (etcd ??= etcdHere()) }, place);
-  const place = await standing({ ...parts, serve, log: log.child("cluster") });
+  const place = await completeTransition({ ...parts, serve, log: log.child("cluster") });
   if (!place) return openAlone(data, shutdown, failed);
   const own = restoring.lock(join(data, "cluster"));
   shutdown.add("cluster directory", () => own.release());
@@ -173,7 +173,7 @@ async function beginToVote({ data, log }: EngineStartParts, clustered: ClusterAc
       await peers.call(other, "promoted", { body: {}, timeoutMs: promoteMs });
       await voter?.store.ready;
       const { step: _step, ...now } = place;
-      await writePlace(data, now);
+      await writeRole(data, now);
       delete (clustered as { place: { step?: string } }).place.step;
       log.info("this box decides from now on");
       return;

@@ -29,7 +29,7 @@ import type { ClusterAccess } from "./engine.ts";
 import { readCa, writeCaKey, writeCrl, writeIdentity } from "./identity-files.ts";
 import { peerUrlOf } from "./member.ts";
 import { takePeoplesKeys } from "./shared-keys.ts";
-import { type StoredRole, writePlace } from "./box-role.ts";
+import { type StoredRole, writeRole } from "./box-role.ts";
 import type { Vote, JoinAnswer } from "./voter-service.ts";
 
 /** Each answers what keeps it from happening; nothing: it is done, or begins with the next start. */
@@ -75,7 +75,7 @@ export interface MembershipChangesParts {
 export function movesOf(parts: MembershipChangesParts): MembershipChanges {
   const { data, box, clustered, tools, newId, restart } = parts;
   const next = async (place: StoredRole): Promise<undefined> => {
-    await writePlace(data, place);
+    await writeRole(data, place);
     restart();
     return undefined;
   };

@@ -14,7 +14,7 @@ import { Fault } from "../runtime/faults.ts";
 import type { Log } from "../runtime/log.ts";
 import { TitleSeal } from "../runtime/title-seal.ts";
 import type { Decide } from "./engine.ts";
-import { leavePlace, type StoredRole, readPlace, removeOwnStore, standAlone, writePlace } from "./box-role.ts";
+import { leavePlace, type StoredRole, readRole, removeOwnStore, standAlone, writeRole } from "./box-role.ts";
 
 /** The store that this box is to keep as a voter, and what keeps it running. */
 export type VoterStore = Pick<RunningVoter, "close"> & { readonly store: StateStore };
@@ -29,8 +29,8 @@ export interface StepParts {
 }
 
 /** Carries out the pending step of a change of role, and answers the role then; undefined: the box works alone. */
-export async function standing(parts: StepParts): Promise<StoredRole | undefined> {
-  const place = await readPlace(parts.data);
+export async function completeTransition(parts: StepParts): Promise<StoredRole | undefined> {
+  const place = await readRole(parts.data);
   if (!place) return undefined;
   switch (place.step) {
     case undefined:
@@ -63,7 +63,7 @@ async function tidied(data: string, place: StoredRole): Promise<StoredRole> {
 
 /** Stores the role without its step: the change holds from then on, whatever fails after it. */
 async function done({ data }: StepParts, { step: _step, incarnation: _incarnation, by: _by, ...place }: StoredRole): Promise<StoredRole> {
-  await writePlace(data, place);
+  await writeRole(data, place);
   return tidied(data, place);
 }
 

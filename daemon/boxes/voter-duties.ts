@@ -8,7 +8,7 @@ import type { Shutdown } from "../runtime/shutdown.ts";
 import type { ClusterAccess } from "./engine.ts";
 import { freeRemoved } from "./removed-boxes.ts";
 import type { MembershipChanges } from "./membership-changes.ts";
-import { standingIn } from "./voter-replacement.ts";
+import { replaceSilentVoter } from "./voter-replacement.ts";
 import { upkeepOf } from "./store-upkeep.ts";
 
 interface Parts {
@@ -39,7 +39,7 @@ export function takeDuties({ box, accounting, clustered, decides, moves, clock, 
     async () => void (decides() && (await freeRemoved({ replica, accounting, by: { kind: "box", name: box } }))),
     tools,
   );
-  const standIn = standingIn({
+  const standIn = replaceSilentVoter({
     ...{ box, accounting, decides, clock, log },
     seen: (of) => neighbours.of(of),
     silence: (of) => voter.membership.remove(of),

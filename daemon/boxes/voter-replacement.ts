@@ -30,7 +30,7 @@ const mostBehind = 1_000;
  * Creates the check that replaces a lost voter, to be called every minute.
  * Each step is in the ledger before the next: another voter can go on from there after a crash.
  */
-export function standingIn({ box, accounting, decides, seen, silence, letDecide, clock, log }: StandInParts): () => Promise<void> {
+export function replaceSilentVoter({ box, accounting, decides, seen, silence, letDecide, clock, log }: StandInParts): () => Promise<void> {
   const silentSince = new Map<BoxId, number>();
   const by: Actor = { kind: "box", name: box };
   const isLost = ({ id }: BoxRecord): boolean => clock.monotonic() - (silentSince.get(id) ?? clock.monotonic()) >= lostAfterMs;

@@ -1,7 +1,7 @@
 // Commands `cluster` that part with a box. Each tells first what it will do; it does it once the box is named, or a reason is given.
 import type { ClusterBoxView } from "../api/contract/cluster.ts";
 import { fill, type Language, say } from "../words/index.ts";
-import { standing } from "./cluster-status.ts";
+import { statusAfterRestart } from "./cluster-status.ts";
 import type { Cli, Context, Output, RunCommand } from "./context.ts";
 
 const boxNamed = (y: Cli) => y.positional("name", { type: "string", demandOption: true });
@@ -56,7 +56,7 @@ async function leave(context: Context, name: string | undefined, forget: boolean
   const refused = await misnamed(context, name);
   if (refused) return refused;
   const { startedAt } = await client.call("DELETE /api/v1/cluster/membership", { query: forget ? { forget } : {} });
-  return standing(context, startedAt, [say(language, "cli.cluster.left"), say(language, "cli.cluster.left.next")]);
+  return statusAfterRestart(context, startedAt, [say(language, "cli.cluster.left"), say(language, "cli.cluster.left.next")]);
 }
 
 async function remove(context: Context, name: string, reason: string | undefined): Promise<Output> {
@@ -102,7 +102,7 @@ async function recover(context: Context, name: string | undefined): Promise<Outp
   }
   const { startedAt } = await client.call("POST /api/v1/cluster/recovery", { body: { name } });
   const next = names.length > 0 ? [say(language, "cli.cluster.recovered.next")] : [];
-  return standing(context, startedAt, [say(language, "cli.cluster.recovered"), ...others, ...next]);
+  return statusAfterRestart(context, startedAt, [say(language, "cli.cluster.recovered"), ...others, ...next]);
 }
 
 /** Nothing was done: what would be, and how it is asked for. */

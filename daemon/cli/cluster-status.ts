@@ -11,7 +11,7 @@ const startAgainMs = 120_000;
 const lookEveryMs = 250;
 
 /** Waits until the box has started again, and reports the cluster's status then. */
-export async function standing(context: Context, startedAt: number, done: readonly string[]): Promise<Output> {
+export async function statusAfterRestart(context: Context, startedAt: number, done: readonly string[]): Promise<Output> {
   const { clock } = context.io;
   const until = clock.monotonic() + startAgainMs;
   for (;;) {

@@ -2,7 +2,7 @@
 import { type Language, say } from "../words/index.ts";
 import { inviting } from "./cluster-invitations.ts";
 import { parting } from "./cluster-removal.ts";
-import { shown, standing } from "./cluster-status.ts";
+import { shown, statusAfterRestart } from "./cluster-status.ts";
 import type { Cli, Context, Output, RunCommand } from "./context.ts";
 
 export const clusterCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
@@ -20,7 +20,7 @@ function growing(cluster: Cli, run: RunCommand, language: Language): Cli {
       (y) => y,
       run(async (context) => {
         const { startedAt } = await context.client.call("POST /api/v1/cluster", {});
-        return standing(context, startedAt, [say(context.language, "cli.cluster.founded")]);
+        return statusAfterRestart(context, startedAt, [say(context.language, "cli.cluster.founded")]);
       }),
     )
     .command(
@@ -41,7 +41,7 @@ function growing(cluster: Cli, run: RunCommand, language: Language): Cli {
       (y) => y.positional("line", { type: "string", demandOption: true }),
       run(async (context, args) => {
         const { startedAt } = await context.client.call("POST /api/v1/cluster/membership", { body: { token: args.line } });
-        return standing(context, startedAt, [say(context.language, "cli.cluster.joined")]);
+        return statusAfterRestart(context, startedAt, [say(context.language, "cli.cluster.joined")]);
       }),
     )
     .command(

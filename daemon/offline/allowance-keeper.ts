@@ -174,4 +174,4 @@ const recordsIn = (read: ReadText): Pick<View, "get"> => ({
 });
 
 /** The credit that a user's waiting jobs need, where none is known: zero. */
-export const nobodyWaits = (): Money => zero;
+export const noWaitingJobs = (): Money => zero;

@@ -86,7 +86,7 @@ const acts: { readonly [N in CommandName]?: Act<N> } = {
 export const canBeDoneHere = (command: Command): boolean => acts[command.name] !== undefined;
 
 /** Decides a command without a voter; one that needs a voter is refused as `box-cut-off`. */
-export const deedOf = (command: Command, situation: DecisionContext): LocalDecision =>
+export const localDecisionOf = (command: Command, situation: DecisionContext): LocalDecision =>
   (acts[command.name] as Act<CommandName> | undefined)?.(command, situation) ?? refused(refuse("box-cut-off"));
 
 const refused = (outcome: Refusal): LocalDecision => ({ outcome, facts: [] });
@@ -131,7 +131,7 @@ function reserve(command: Command<"reserve">, situation: DecisionContext): Local
   const text = writes.get(keys.reservation((outcome as Reservation).id));
   if (text === undefined || instead === undefined) return { outcome, facts: [] };
   const made = JSON.parse(text) as Reservation;
-  const holds = made.holds.map((hold) => standing(hold, situation));
+  const holds = made.holds.map((hold) => localHold(hold, situation));
   const quotas = made.quotas?.map((hold) => ({ ...hold, allowance: situation.own.epoch }));
   const reservation = { ...made, holds, ...(quotas ? { quotas } : {}) };
   return {
@@ -149,7 +149,7 @@ const voided = ({ by }: Command<"reserve">, { id: job }: Job, reservation: Reser
 });
 
 /** Hold on the account of a limited user: from the allowance here, then by the policy. */
-function standing(hold: Hold, { read, localCredit, own }: DecisionContext): Hold {
+function localHold(hold: Hold, { read, localCredit, own }: DecisionContext): Hold {
   if (!record<Account>(read, keys.account(hold.account))?.limited) return hold;
   const owed = money(Math.max(0, hold.amount - localCredit.available(hold.account, own)));
   return { ...hold, allowance: own.epoch, ...(owed > 0 ? { owed } : {}) };

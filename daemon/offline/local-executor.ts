@@ -7,7 +7,7 @@ import type { Clock } from "../runtime/clock.ts";
 import type { Command, JournalEntry, JournalFact, Outcome } from "../state/commands.ts";
 import { OfflineOverdraft } from "./offline-overdraft.ts";
 import { type Copy, type Decide, epochIn } from "./copy.ts";
-import { deedOf } from "./local-decision.ts";
+import { localDecisionOf } from "./local-decision.ts";
 import type { Holdings } from "./holdings.ts";
 import type { Journal } from "./journal.ts";
 import { chained, type ChainPosition } from "./journal-lines.ts";
@@ -149,7 +149,7 @@ class Draft {
     if ("giveBack" in wish) return this.#giveBack(wish.giveBack, wish.most);
     const { box, decide, localCredit, overlay, isHere, isCopied, clock } = this.#parts;
     const stamp = { at: clock.now(), box, order: 0, journal: this.#last.sequence + 1 };
-    const { outcome, facts } = deedOf(wish.command, {
+    const { outcome, facts } = localDecisionOf(wish.command, {
       ...{ box, decide, localCredit, isHere, isCopied, stamp },
       read: overlay.readDraft,
       own: this.own,

@@ -19,7 +19,7 @@ import { JournalDrain } from "./journal-drain.ts";
 import { Holdings } from "./holdings.ts";
 import type { OfflineParts, OfflineStatus } from "./parts.ts";
 import { Overlay } from "./overlay.ts";
-import { nobodyWaits, AllowanceKeeper } from "./allowance-keeper.ts";
+import { noWaitingJobs, AllowanceKeeper } from "./allowance-keeper.ts";
 import { LocalCredit } from "./local-credit.ts";
 import { OwnReplica } from "./replica.ts";
 import { reserveByOthers, type ReservingParts } from "./remote-reservation.ts";
@@ -67,7 +67,7 @@ export class Offline {
       executor: this.#executor,
       flows: () => this.#flows,
       needed: parts.needed ?? (() => true),
-      wanted: parts.wanted ?? nobodyWaits,
+      wanted: parts.wanted ?? noWaitingJobs,
     });
     this.#reserving = { ...parts, overlay, localCredit, own, fetch: (account) => this.#fetch(account) };
   }

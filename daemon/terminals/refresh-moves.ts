@@ -14,7 +14,7 @@ export function follow<S extends SignedInState>(): {
   return {
     changed: (turn, state, { user }) => (user === state.visit.person.id ? turn.fetch(state) : state),
     listed: (turn, state, input) =>
-      input.id === state.visit.listing ? standing({ ...state, visit: relisted(turn, state.visit, input) }) : state,
+      input.id === state.visit.listing ? withoutGoneJobs({ ...state, visit: relisted(turn, state.visit, input) }) : state,
     priced: (turn, state, { id, prices, elsewhere }) =>
       id === state.visit.pricing ? repriced(turn, state, withPrices(state.visit, prices, elsewhere)) : state,
   };
@@ -26,7 +26,7 @@ export function relisted(turn: Transition, visit: Visit, { jobs, automatic, user
 }
 
 /** Drops jobs that have gone from a state; returns to the list where none of its jobs is left. */
-function standing(state: SignedInState): SignedInState {
+function withoutGoneJobs(state: SignedInState): SignedInState {
   const { visit } = state;
   if ("job" in state && !rowOf(visit, state.job)) return listed(visit);
   if (state.name === "basket" && chosenRows(visit).length === 0) return listed(visit);

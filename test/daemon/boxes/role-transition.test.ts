@@ -10,8 +10,8 @@ import { openBooks } from "../../../daemon/books/index.ts";
 import type { ClusterAccess } from "../../../daemon/boxes/engine.ts";
 import { readCa, readIdentity, writeCaKey, writeIdentity } from "../../../daemon/boxes/identity-files.ts";
 import { type MembershipChanges, movesOf } from "../../../daemon/boxes/membership-changes.ts";
-import { type StoredRole, writePlace } from "../../../daemon/boxes/box-role.ts";
-import { standing } from "../../../daemon/boxes/role-transition.ts";
+import { type StoredRole, writeRole } from "../../../daemon/boxes/box-role.ts";
+import { completeTransition } from "../../../daemon/boxes/role-transition.ts";
 import type { BoxId } from "../../../daemon/domain/ids.ts";
 import type { Actor } from "../../../daemon/domain/ledger.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
@@ -69,7 +69,7 @@ async function etcdAt(data: string, filled: Items = new Map()): Promise<ModelSto
 }
 
 const start = (data: string): Promise<StoredRole | undefined> =>
-  standing({
+  completeTransition({
     ...{ data, decide: decideOnKeys, clock: systemClock, log },
     serve: async () => ({ store: watched(await etcdAt(data)), close: async () => undefined }),
   });
@@ -176,7 +176,7 @@ const among = (place: StoredRole) => async (data: string) => {
   rmSync(join(data, "store"), { recursive: true });
   const isVoter = place.role === "voter";
   await writeIdentity(data, await identityOf(ca, box, isVoter));
-  await writePlace(data, place);
+  await writeRole(data, place);
   if (!isVoter) return;
   await writeCaKey(data, ca.key);
   const records = [box, "other"].map((id): [string, string] => [`/q/box/${id}`, JSON.stringify({ id, name: id, role: "voter" })]);

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Accounting } from "../../../daemon/accounting.ts";
 import type { Health, NeighbourStatus } from "../../../daemon/boxes/neighbours.ts";
-import { lostAfterMs, standingIn } from "../../../daemon/boxes/voter-replacement.ts";
+import { lostAfterMs, replaceSilentVoter } from "../../../daemon/boxes/voter-replacement.ts";
 import type { BoxRecord, BoxRole } from "../../../daemon/domain/box.ts";
 import type { BoxId } from "../../../daemon/domain/ids.ts";
 import { refuse } from "../../../daemon/domain/refusal.ts";
@@ -36,7 +36,7 @@ function site(seen: Record<string, NeighbourStatus> = {}) {
   const done: string[] = [];
   const clock = new ManualClock();
   const it = { decides: true, refuses: false };
-  const look = standingIn({
+  const look = replaceSilentVoter({
     box: hall,
     accounting: {
       ask: (query: Parameters<typeof answer>[0]) => answer(query, world as never),

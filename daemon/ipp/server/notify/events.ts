@@ -20,7 +20,7 @@ export interface QueueEvent {
   readonly queue: QueueName;
   /** Names of the event, most telling first: a subscriber hears of it once, by the first of these it asked for. */
   readonly events: readonly EventName[];
-  readonly standing: QueueState;
+  readonly printerState: QueueState;
   readonly job?: JobView;
 }
 
@@ -33,7 +33,7 @@ export interface QueueEventsParts {
 
 interface KnownQueue {
   readonly offer: QueueOffer;
-  readonly standing: QueueState;
+  readonly printerState: QueueState;
   readonly stateAt: number;
   readonly configAt: number;
 }
@@ -81,7 +81,12 @@ export class QueueEvents {
       this.#lookAtQueue(queue);
       const known = this.#queues.get(queue.name);
       if (known)
-        tell({ at: clock.now(), queue: queue.name, events: ["printer-restarted", "printer-state-changed"], standing: known.standing });
+        tell({
+          at: clock.now(),
+          queue: queue.name,
+          events: ["printer-restarted", "printer-state-changed"],
+          printerState: known.printerState,
+        });
     }
   }
 
@@ -93,18 +98,19 @@ export class QueueEvents {
   #lookAtQueue(queue: Queue): void {
     const { service, clock, jobsOf, tell } = this.#parts;
     const offer = offerOf(queue, service);
-    const standing = queueState(queue, service.conditions(queue), jobsOf(queue.name).processing);
+    const printerState = queueState(queue, service.conditions(queue), jobsOf(queue.name).processing);
     const before = this.#queues.get(queue.name);
     const at = clock.now();
-    const same = before && before.standing.state === standing.state && before.standing.reasons.join() === standing.reasons.join();
+    const same =
+      before && before.printerState.state === printerState.state && before.printerState.reasons.join() === printerState.reasons.join();
     const [stateAt, configAt] = before
       ? [same ? before.stateAt : at, before.offer === offer ? before.configAt : at]
       : [this.#since, this.#since];
-    this.#queues.set(queue.name, { offer, standing, stateAt, configAt });
+    this.#queues.set(queue.name, { offer, printerState, stateAt, configAt });
     if (!before) return;
-    const what = { at, queue: queue.name, standing };
+    const what = { at, queue: queue.name, printerState };
     if (!same)
-      tell({ ...what, events: [...(standing.state === "stopped" ? (["printer-stopped"] as const) : []), "printer-state-changed"] });
+      tell({ ...what, events: [...(printerState.state === "stopped" ? (["printer-stopped"] as const) : []), "printer-state-changed"] });
     if (before.offer !== offer) tell({ ...what, events: ["printer-config-changed"] });
   }
 
@@ -118,8 +124,8 @@ export class QueueEvents {
     else jobs.set(number, job);
     const queue = this.#parts.service.ask({ name: "queue", queue: job.job.queue });
     if (named.length === 0 || !queue) return;
-    const standing = queueState(queue, this.#parts.service.conditions(queue), job.state === "processing");
-    this.#parts.tell({ at: this.#parts.clock.now(), queue: queue.name, events: named, standing, job });
+    const printerState = queueState(queue, this.#parts.service.conditions(queue), job.state === "processing");
+    this.#parts.tell({ at: this.#parts.clock.now(), queue: queue.name, events: named, printerState, job });
   }
 }
 

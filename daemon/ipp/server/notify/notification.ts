@@ -14,7 +14,7 @@ import type { Notice, Subscription } from "./subscriptions.ts";
 /** Builds the event notification group for a subscriber. `base`: `ipp://host:port`, as this client reaches the box. */
 export function noticeGroup(subscription: Subscription, { sequence, event, queueEvent }: Notice, base: string, queue: Queue): Group {
   const language = languageOf(subscription.language);
-  const { at, job, standing } = queueEvent;
+  const { at, job, printerState } = queueEvent;
   // A subscriber to any change of state hears which one it was.
   const [exactly = event] = queueEvent.events;
   const said = fill(language, `event.${exactly}` as Key, { title: job?.job.title ?? "", queue: queue.name });
@@ -30,8 +30,8 @@ export function noticeGroup(subscription: Subscription, { sequence, event, queue
     text("notify-text", shorten(said, 1_023)),
     integer("printer-up-time", Math.floor(at / 1000)),
     dateTime("printer-current-time", at),
-    enumeration("printer-state", printerStates[standing.state]),
-    setOf("printer-state-reasons", tags.keyword, standing.reasons.length > 0 ? standing.reasons : ["none"]),
+    enumeration("printer-state", printerStates[printerState.state]),
+    setOf("printer-state-reasons", tags.keyword, printerState.reasons.length > 0 ? printerState.reasons : ["none"]),
     boolean("printer-is-accepting-jobs", !queue.closed),
     ...jobAttributes(queueEvent, queue, subscription.userAgent),
   ]);

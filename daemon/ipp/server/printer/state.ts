@@ -8,17 +8,17 @@ import { type Attribute, tags } from "../../protocol/message.ts";
 import { queueState } from "../queue-state.ts";
 import { description, type PrinterAttribute, type PrinterSubject } from "./line.ts";
 
-const standing = ({ offer, conditions, jobs }: PrinterSubject) => queueState(offer.queue, conditions, jobs().processing);
+const stateOfQueue = ({ offer, conditions, jobs }: PrinterSubject) => queueState(offer.queue, conditions, jobs().processing);
 const seconds = (ms: number): number => Math.floor(ms / 1000);
 
 const status: readonly PrinterAttribute[] = [
-  description("printer-state", (subject) => enumeration("printer-state", printerStates[standing(subject).state])),
+  description("printer-state", (subject) => enumeration("printer-state", printerStates[stateOfQueue(subject).state])),
   description("printer-state-reasons", (subject) => {
-    const [first = "none", ...more] = standing(subject).reasons;
+    const [first = "none", ...more] = stateOfQueue(subject).reasons;
     return keyword("printer-state-reasons", first, ...more);
   }),
   description("printer-state-message", (subject) =>
-    text("printer-state-message", shorten(reasonsSentence(subject.language, standing(subject).reasons), 1_023)),
+    text("printer-state-message", shorten(reasonsSentence(subject.language, stateOfQueue(subject).reasons), 1_023)),
   ),
   description("printer-is-accepting-jobs", ({ offer }) => boolean("printer-is-accepting-jobs", !offer.queue.closed)),
   description("printer-message-from-operator", ({ offer }) => text("printer-message-from-operator", offer.queue.notice ?? "")),
