@@ -67,5 +67,6 @@ test("the package for arm64 founds a cluster, and prints and charges a document"
     .trim()
     .split("\n")
     .map((line) => JSON.parse(line) as Partial<JobRow>);
-  assert.equal(rows.find(({ kind }) => kind === "job")?.charged, 500, await read("log"));
+  // Three pages in black, and one in colour.
+  assert.equal(rows.find(({ kind }) => kind === "job")?.charged, 3 * 500 + 2_000, await read("log"));
 });
