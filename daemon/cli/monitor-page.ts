@@ -23,6 +23,25 @@ const margin = 2;
 /** Letters that the text needs beside a QR code, which is left out on a smaller screen. */
 const leastText = 24;
 
+/** Signs that the kernel's font lacks. */
+const signs: Readonly<Record<string, string>> = {
+  ...{ "€": "EUR", "…": "...", "’": "'", "‘": "'", "“": '"', "”": '"', "–": "-", "—": "-", "−": "-", "×": "x", "›": ">", "✓": "x" },
+  ...{ œ: "oe", Œ: "OE", "\u202f": " " },
+};
+const accentsOfFont = /[çüéâäàåêëèïîìôöòûùÿáíóúñÇÄÅÉÖÜÑ]/;
+
+/** Writes a line with the letters of a Linux text console (code page 437), which shows a square for any other. */
+const inConsoleFont = (line: string): string =>
+  line
+    .replace(/€(?=\d)/g, "€ ")
+    .replace(/[^ -~]/g, (sign) => signs[sign] ?? (accentsOfFont.test(sign) ? sign : sign.normalize("NFD").replace(/\p{M}/gu, "")));
+
+/** Shortens the widest gap or rule of a line that is too long. */
+function squeezed(line: string, width: number): string {
+  const [gap = ""] = (line.match(/ {3,}|─{3,}/g) ?? []).toSorted((a, b) => b.length - a.length);
+  return line.length <= width ? line : line.replace(gap, gap.slice(0, Math.max(2, gap.length - (line.length - width))));
+}
+
 /** Breaks a line at spaces, and a longer word where the width ends. */
 const broken = (line: string, width: number): readonly string[] =>
   line.length <= width ? [line] : (line.match(new RegExp(`\\S.{0,${width - 1}}(?= |$)|\\S{${width}}`, "g")) ?? []);
@@ -33,7 +52,7 @@ export function drawn({ lines, link, foot }: MonitorPage, { columns = 200, rows 
   const pictureWidth = (picture[0]?.length ?? 0) + margin;
   const hasPicture = picture.length > 0 && picture.length < rows && pictureWidth + leastText + 2 * margin <= columns;
   const width = Math.max(1, columns - 2 * margin - (hasPicture ? pictureWidth : 0));
-  const text = lines.flatMap((line) => broken(line, width));
+  const text = lines.flatMap((line) => broken(squeezed(inConsoleFont(line), width), width));
   const textWidth = Math.max(0, ...text.map((line) => line.length));
   const body = Array.from({ length: Math.max(text.length, hasPicture ? picture.length : 0) }, (_, row) => {
     const line = row === 0 ? bright(text[0] ?? "") : (text[row] ?? "");

@@ -31,3 +31,9 @@ test("the addresses are in the last row", () => {
   const shown = rowsOf(drawn({ lines: ["Show your card", "or type a code"], foot: "https://10.1.2.3" }, { columns: 80, rows: 25 }));
   assert.deepEqual([shown.length, shown.at(-1)?.trim()], [25, "https://10.1.2.3"]);
 });
+
+test("a terminal's lines of 80 letters keep their rows on a narrower monitor, in letters that its font has", () => {
+  const lines = [`${"Quoin".padEnd(59)}Amélie · Credit €5.00`, "─".repeat(80), "À bientôt…"];
+  const shown = rowsOf(drawn({ lines }, { columns: 64, rows: 3 })).map((row) => row.trim());
+  assert.deepEqual(shown, [`${"Quoin".padEnd(36)}Amélie · Credit EUR 5.00`, "─".repeat(60), "A bientôt..."]);
+});
