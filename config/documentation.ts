@@ -4,6 +4,7 @@ import { environmentSettings } from "./environment.ts";
 import { defaults } from "./load.ts";
 import { valueAt } from "./problems.ts";
 import { configSchema } from "./schema.ts";
+import { settings, takenAtOnce } from "./settings.ts";
 import { durationText, sizeText } from "./values.ts";
 import { explained, fieldsOf, itemOf, type Path, pathText } from "./walk.ts";
 
@@ -18,8 +19,9 @@ with its line and the name that was probably meant. Sizes are bytes, or a number
 ms, s, min, h or d.
 
 Settings made in the console are in \`settings.yaml\` of the data directory, which only the box writes. The file of \`--config\` wins over
-it, an address on the command line over both. A change takes effect when the box restarts. If it cannot start with the new settings, it
-puts them aside as \`settings.refused.yaml\` and goes on with the former ones.
+it, an address on the command line over both. A change in the console takes effect at once for [these settings](#in-effect-at-once).
+Other settings, and every change of the file of \`--config\`, take effect when the box restarts. If it cannot start with the new settings,
+it puts them aside as \`settings.refused.yaml\` and goes on with the former ones.
 
 IPP listens on every interface, the pages only on this machine, until \`listen\` says otherwise: administration without TLS should not
 be open to the network.
@@ -29,6 +31,10 @@ ${example.trim()}
 \`\`\`
 
 ${tables(configSchema, []).join("\n")}
+## In effect at once
+
+${atOnce().join("\n")}
+
 ## Environment
 
 | Variable | Default | What it does |
@@ -56,6 +62,12 @@ terminals:
       - driver: serial-line
         port: /dev/serial/by-id/usb-reader
 `;
+
+/** Lists the settings that need no restart, a line for each section. */
+function atOnce(): string[] {
+  const taken = settings.filter(({ name }) => takenAtOnce.has(name));
+  return [...Map.groupBy(taken, ({ section }) => section).values()].map((each) => `- ${each.map(({ name }) => code(name)).join(", ")}`);
+}
 
 /** A table for the settings of one section, then those of the sections inside it. */
 function tables(section: z.ZodType, path: Path): string[] {

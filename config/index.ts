@@ -5,5 +5,5 @@ export { defaults, type LayeredConfig, loadConfig, loadLayers, type SettingsFile
 export { changesOf, noOwnSettings, ownNotes, type OwnSettings, ownText, typedValue } from "./own-file.ts";
 export type { ConfigProblem } from "./problems.ts";
 export type { Config } from "./schema.ts";
-export { type Setting, settings, usualSettings, writtenText } from "./settings.ts";
+export { type Setting, settings, takenAtOnce, usualSettings, writtenText } from "./settings.ts";
 export { type Listen, parseListen } from "./values.ts";

@@ -28,6 +28,34 @@ export const usualSettings: readonly string[] = [
   ...["messages.printed", "messages.lowCreditHundredths", "people.domains"],
 ];
 
+/**
+ * Settings in effect at once: their readers take them from the running `config` each time, or are told by `follow`. All others are read when the
+ * box starts: where it listens, how much it holds, its currency and time zone.
+ */
+export const takenAtOnce: ReadonlySet<string> = new Set([
+  "terminals",
+  ...["box.name", "language", "names", "network.proxy", "receipts.issuer", "paper.sheetsPerTree", "paper.source"],
+  "people.printFromAnywhere",
+  "clouds.nextcloud",
+  "mail.anomalies",
+  ...["mail", "mail.second", "mail.third"].flatMap((section) =>
+    ["server", "port", "encryption", "user", "password", "sender"].map((name) => `${section}.${name}`),
+  ),
+  ...(["address", "onlyEncrypted", "server", "port", "encryption", "user", "password"] as const).map((name) => `mailToPrint.${name}`),
+  ...["registration.open", "registration.domains", "registration.group"],
+  "scans.keepDays",
+  ...["visits.open", "visits.queue", "visits.group"],
+  ...["spool.holdHours", "spool.keepPrintedHours", "spool.markSentTwice"],
+  ...[
+    "messages.printed",
+    "messages.refunded",
+    "messages.expired",
+    "messages.creditLow",
+    "messages.refused",
+    "messages.lowCreditHundredths",
+  ],
+]);
+
 /** The form of the file cannot be chosen. */
 const isChosen = (name: string): boolean => name !== "version";
 

@@ -16,6 +16,7 @@ import {
   type Setting,
   settings,
   type SettingsFile,
+  takenAtOnce,
   typedValue,
   writtenText,
 } from "../config/index.ts";
@@ -256,34 +257,6 @@ export class BoxSettings {
     return name.startsWith("listen.") ? this.#asked.flags[name.replace("listen.", "") as keyof Flags] : undefined;
   }
 }
-
-/**
- * Settings in effect at once: their readers take them from the running `config` each time, or are told by `follow`. All others are read when the
- * box starts: where it listens, how much it holds, its currency and time zone.
- */
-const takenAtOnce: ReadonlySet<string> = new Set([
-  "terminals",
-  ...["box.name", "language", "names", "network.proxy", "receipts.issuer", "paper.sheetsPerTree", "paper.source"],
-  "people.printFromAnywhere",
-  "clouds.nextcloud",
-  "mail.anomalies",
-  ...["mail", "mail.second", "mail.third"].flatMap((section) =>
-    ["server", "port", "encryption", "user", "password", "sender"].map((name) => `${section}.${name}`),
-  ),
-  ...(["address", "onlyEncrypted", "server", "port", "encryption", "user", "password"] as const).map((name) => `mailToPrint.${name}`),
-  ...["registration.open", "registration.domains", "registration.group"],
-  "scans.keepDays",
-  ...["visits.open", "visits.queue", "visits.group"],
-  ...["spool.holdHours", "spool.keepPrintedHours", "spool.markSentTwice"],
-  ...[
-    "messages.printed",
-    "messages.refunded",
-    "messages.expired",
-    "messages.creditLow",
-    "messages.refused",
-    "messages.lowCreditHundredths",
-  ],
-]);
 
 const refuseFields = (misfits: readonly SettingProblem[]): SettingsRefusal => ({
   ...refuse("bad-input", { field: misfits[0]?.setting ?? "" }),

@@ -5,13 +5,23 @@ import { join } from "node:path";
 import { test } from "node:test";
 import type { z } from "zod";
 import { example } from "../../config/documentation.ts";
-import { documentation, loadConfig, readEnvironment } from "../../config/index.ts";
+import { documentation, loadConfig, readEnvironment, takenAtOnce, usualSettings } from "../../config/index.ts";
 import { configSchema } from "../../config/schema.ts";
 import { explained, fieldsOf, itemOf } from "../../config/walk.ts";
 
 test("config/SETTINGS.md is what the schema says: npm run settings writes it", () => {
   const page = readFileSync(join(import.meta.dirname, "../../config/SETTINGS.md"), "utf8");
   assert.equal(page, documentation());
+});
+
+test("the page names each setting that takes effect at once, and no other", () => {
+  const [, section = ""] = /^## In effect at once$(.*?)^## /ms.exec(documentation()) ?? [];
+  assert.deepEqual(new Set(Array.from(section.matchAll(/`(.+?)`/g), ([, name]) => name)), takenAtOnce);
+});
+
+test("the usual settings are twelve that exist", () => {
+  const usual = settings(configSchema).filter(([name]) => usualSettings.includes(name));
+  assert.deepEqual([usual.length, usualSettings.length], [12, 12]);
 });
 
 test("the example of the page is a file that loads", () => {
