@@ -8,10 +8,12 @@ import { needs } from "../setup/tools.ts";
 import { browserTestMs as timeout } from "./browser.ts";
 import { consoleAt, open } from "./console.ts";
 import { hall } from "./hall.ts";
+// biome-ignore lint/correctness/useImportExtensions: what runs in a page is JavaScript, its types beside it
+import { draggedFile } from "./in-page.mjs";
 
 const skip = needs("chromium-headless-shell");
 
-test("a pasted list is shown before it counts, and one press undoes it", { skip, timeout }, async (t) => {
+test("a pasted list is shown before it counts, and one press undoes it; a dropped file is read, too", { skip, timeout }, async (t) => {
   const { box } = await hall(t);
   const { page, picture, accessible } = await consoleAt(t, box);
   await open(page, "Personnes");
@@ -36,6 +38,12 @@ test("a pasted list is shown before it counts, and one press undoes it", { skip,
   await picture("admin-import-done");
   await page.getByRole("button", { name: "Annuler" }).click();
   await page.getByRole("link", { name: "Inès Roux" }).waitFor({ state: "detached" });
+
+  await page.getByRole("button", { name: "Importer une liste" }).click();
+  const dataTransfer = await page.evaluateHandle(draggedFile, { name: "classe.csv", text: "Identifiant;Nom\nlea;Léa Morel\n" });
+  await page.getByText("Ou déposez-le ici").dispatchEvent("drop", { dataTransfer });
+  await page.getByRole("button", { name: "Importer 1 personne" }).click();
+  await page.getByRole("link", { name: "Léa Morel" }).waitFor();
 });
 
 test("one panel adds a person with card, code and credit, and goes on where a card was refused", { skip, timeout }, async (t) => {

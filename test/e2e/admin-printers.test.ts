@@ -4,6 +4,7 @@ import { test } from "node:test";
 import { attribute, integer, keyword } from "../../daemon/ipp/protocol/build.ts";
 import { tags } from "../../daemon/ipp/protocol/message.ts";
 import { needs } from "../setup/tools.ts";
+import { noIppeveprinter, startIppeveprinter } from "../fakes/ippeveprinter.ts";
 import { startFakePrinter } from "../fakes/printer.ts";
 import { startPjlPrinter } from "../fakes/pjl-printer.ts";
 import { endedJobs, hallConfig } from "./box-process.ts";
@@ -137,6 +138,29 @@ test("a printer that got another address is found around the box, and stays the 
   assert.deepEqual(
     printers.map((one) => [one.name, one.uri, one.state]),
     [["hall", moved.uri, "idle"]],
+  );
+});
+
+test("a printer that is switched on while the search stays open is proposed with its model, and is not added by that", {
+  skip: skip || noIppeveprinter(),
+  timeout,
+}, async (t) => {
+  // This box listens on loopback alone, and so it searches nowhere else.
+  const { box } = await hall(t);
+  const { page } = await consoleAt(t, box, {}, "/admin/printers");
+  await page.clock.install();
+  await page.getByRole("button", { name: "Ajouter une imprimante" }).first().click();
+  const searched = page.waitForResponse("**/api/v1/discovery/printers");
+  await page.getByRole("button", { name: "Chercher des imprimantes" }).click();
+  await searched;
+  const printer = await startIppeveprinter();
+  t.after(printer.close);
+  const proposed = page.getByRole("button", { name: `Quoin test ${new URL(printer.uri).port}` });
+  await page.clock.fastForward(20_000);
+  await proposed.getByText("Example Printer").waitFor({ timeout: 60_000 });
+  assert.deepEqual(
+    (await box.client.call("GET /api/v1/printers", {})).printers.map(({ name }) => name),
+    ["hall"],
   );
 });
 

@@ -67,6 +67,12 @@ test("why somebody could not print is two clicks away: refused with what was mis
   await page.getByRole("option", { name: "refusée" }).click();
   await page.locator("ol > li").getByText("paid out").waitFor({ state: "detached" });
   assert.equal((await linesOf(page)).length, 1);
+  const refusal = page.locator("ol > li").getByText("Affiche");
+  const day = page.getByRole("textbox", { name: "Jour", exact: true });
+  await day.fill("2001-01-01");
+  await refusal.waitFor({ state: "detached" });
+  await day.fill("");
+  await refusal.waitFor();
   await page.setViewportSize({ width: 390, height: 844 });
   await picture("admin-timeline-phone");
 

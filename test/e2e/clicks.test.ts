@@ -11,7 +11,7 @@ import { browserTestMs as timeout, savedText } from "./browser.ts";
 import { hall, pricedJobs, printed, release } from "./hall.ts";
 // biome-ignore lint/correctness/useImportExtensions: what runs in a page is JavaScript, its types beside it
 import { countPresses, hasFirstPages, isTypedInto, pressesSoFar, smallTargets } from "./in-page.mjs";
-import { screenAt } from "./kiosk-screen.ts";
+import { addressInCode, screenAt } from "./kiosk-screen.ts";
 import { amelieAt, tab, unfold } from "./portal-person.ts";
 
 const skip = needs("chromium-headless-shell");
@@ -36,7 +36,7 @@ test("a phone that read the code at the hall printer: two pages in black come ou
   await pricedJobs(box, 1);
   const { page, picture, accessible } = await amelieAt(t, box, { size: "phone" });
   await tab(page, "portal.to-print").waitFor();
-  await page.goto(new URL("/?printer=hall&code=", ready.http).href);
+  await page.goto(await addressInCode(box));
   const button = (n: number) => page.getByRole("button", { name: new RegExp(`^Imprimer ${n} pages? à hall · `) });
   await button(3).waitFor();
   await page.waitForFunction(hasFirstPages, 1);

@@ -18,3 +18,4 @@ export function keptPaths(): Promise<string[]>;
 export function drawnIcon(src: string): Promise<{ sizes: string; corner: number; reach: number }>;
 export function headOf(): { viewport: string; touchIcon: string; language: string };
 export function shownMessages(): Promise<string[]>;
+export function draggedFile(file: { name: string; text: string }): object;

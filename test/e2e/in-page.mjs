@@ -82,3 +82,9 @@ export const headOf = () => ({
 });
 /** Messages that are on the device: asked of a service worker. */
 export const shownMessages = async () => (await registration.getNotifications()).map(({ title, body }) => `${title}: ${body}`);
+/** Data of a drag from the desktop: one text file. */
+export const draggedFile = ({ name, text }) => {
+  const transfer = new DataTransfer();
+  transfer.items.add(new File([text], name));
+  return transfer;
+};

@@ -53,6 +53,16 @@ export async function screenAt(t: TestContext, box: TestBox, look: ScreenLook): 
   };
 }
 
+/** Address in the QR code of the hall's screen. */
+export async function addressInCode(box: TestBox): Promise<string> {
+  const { address } = await box.client.call("POST /api/v1/terminals/{terminal}/screens", { params: { terminal: "hall" as never } });
+  const url = new URL("/api/v1/kiosk", box.ready.http);
+  const headers = { "content-type": "application/json", "quoin-csrf": "kiosk" };
+  const bound = await fetch(url, { method: "POST", headers, body: JSON.stringify({ token: address.split("#")[1] }) });
+  const view = await fetch(url, { headers: { cookie: bound.headers.getSetCookie()[0]?.split(";")[0] ?? "" } });
+  return ((await view.json()) as { readonly portal: string }).portal;
+}
+
 /** From one metre, by a thumb: nothing small, nothing beyond the edge, nothing to scroll to. */
 async function legible(page: Page, least: Least): Promise<void> {
   assert.deepEqual(await page.evaluate(illegible, least), [], "what cannot be read or pressed");

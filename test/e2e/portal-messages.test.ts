@@ -1,10 +1,11 @@
 // Tests messages in the portal: live, and those to be confirmed on every device until they are.
+import assert from "node:assert/strict";
 import { test } from "node:test";
 import { testDocument } from "../../daemon/printing/printers/calibration.ts";
 import { needs } from "../setup/tools.ts";
 import { printJob, priced } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { hall } from "./hall.ts";
+import { hall, pricedJobs } from "./hall.ts";
 import { screenAt } from "./kiosk-screen.ts";
 import { amelieAt, tab, unfold } from "./portal-person.ts";
 
@@ -37,6 +38,19 @@ test("a print is told with its price as chosen: to be confirmed, after a reload 
   await other.goto(box.ready.http);
   await other.getByRole("button", { name: "J'ai lu" }).click();
   await told.waitFor({ state: "detached" });
+
+  // A message that asks for no answer is behind the bell.
+  const jobNumber = await printJob(box.ready.ipp, testDocument("Letter"), "amelie", "Lettre");
+  await pricedJobs(box, 1);
+  await box.client.call("DELETE /api/v1/jobs/{job}", { params: { job: String(jobNumber) }, query: { reason: "en double" } });
+  const bell = page.getByRole("button", { name: "1 message", exact: true });
+  await bell.waitFor();
+  const messages = page.getByRole("status", { name: "Messages" });
+  assert.equal(await messages.textContent(), "");
+  await bell.click();
+  await messages.getByText(/en double/).waitFor();
+  await messages.getByRole("button", { name: "Fermer" }).click();
+  await messages.getByText("Aucun message.").waitFor();
 });
 
 test("a message to confirm is there at the printer, too; confirmed there, it leaves the portal", { skip, timeout }, async (t) => {

@@ -2,7 +2,9 @@
 // once.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { TimelineEntry } from "../../daemon/api/contract/timeline.ts";
 import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { quoinHere } from "../daemon/cli/quoin.ts";
 import { needs } from "../setup/tools.ts";
 import { printJob, until } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
@@ -61,6 +63,23 @@ test("from the command line: a jammed job is stopped and says what it cost, a pr
       "a payment that was acknowledged is in the dump",
     );
   }
+
+  // A jam before the first side is in the timeline while it lasts, and on record afterwards.
+  const why = async (...options: string[]): Promise<readonly TimelineEntry[]> =>
+    (await box.quoin("user", "why", "amelie", ...options))["entries"] as TimelineEntry[];
+  const poster = String(await printJob(box.ready.ipp, testDocument("Poster"), "amelie", "Poster"));
+  await pricedJobs(box, 1);
+  printer.jam(0);
+  await box.quoin("job", "release", poster, "--printer", "hall", "--no-wait");
+  const jam = await until("the jam", async () => (await why("--state", "stopped"))[0]);
+  assert.deepEqual([jam.title, jam.printer, jam.remedy], ["Poster", "hall", "stop"]);
+  await box.quoin("job", "stop", poster);
+  const stop = await until("the stop", async () => (await why("--state", "stopped")).find(({ id }) => id !== jam.id));
+  const day = new Intl.DateTimeFormat("sv-SE").format(stop.at);
+  assert.deepEqual(await why("--state", "stopped", "--printer", "hall", "--day", day), [stop]);
+  assert.deepEqual([await why("--day", "2001-01-01"), await why("--printer", "attic")], [[], []]);
+  const { stdout } = await quoinHere(["user", "why", "amelie", "--data", box.data]);
+  assert.match(stdout, /stopped +\d+ +Poster +hall +.*jam/i);
 });
 
 test("in the portal: the printer that was chosen prints, whatever the box says meanwhile, and its owner stops it", {

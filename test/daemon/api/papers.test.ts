@@ -1,7 +1,9 @@
 // Tests the papers to show: each sentence about this box follows its settings.
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import { test } from "node:test";
 import type { Config } from "../../../config/index.ts";
+import { needs } from "../../setup/tools.ts";
 import { ask, furnished, type ServedBox } from "./asking.ts";
 
 const paper = async ({ socket }: ServedBox, name: string): Promise<string> => {
@@ -46,6 +48,19 @@ test("the register says how long this box keeps what, who gets data, and what it
   ])
     assert.match(after, told);
   assert.doesNotMatch(after, /ne sont pas chiffrées|un seul mot de passe/);
+});
+
+test("the register downloads as a PDF in French, with this box's own times", { skip: needs("pdftoppm") }, async () => {
+  await using it = await furnished();
+  await ask(it.socket, "PATCH", "/api/v1/privacy", { body: { titles: 7 } });
+  const answer = await fetch(new URL("/api/v1/papers/privacy-register?as=pdf", it.api.addresses.http), {
+    headers: { authorization: `Bearer ${it.token}` },
+  });
+  assert.match(answer.headers.get("content-disposition") ?? "", /privacy-register\.pdf/);
+  const input = Buffer.from(await answer.arrayBuffer());
+  const text = execFileSync("pdftotext", ["-layout", "-", "-"], { input, encoding: "utf8" });
+  assert.match(text, /Titres des documents imprimés\s+7\sjours/);
+  assert.match(text, /Les pages ne sont pas chiffrées/);
 });
 
 test("without an audit the accessibility statement says so, and leaves open what it does not know", async () => {

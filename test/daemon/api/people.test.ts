@@ -1,8 +1,9 @@
 // Tests browsers: signing in and out, the reach of a user's own routes, and requests from pages of another site.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { isShownNow } from "../../../daemon/api/presence-code.ts";
 import { defined } from "../../../daemon/domain/defined.ts";
-import type { UserId } from "../../../daemon/domain/ids.ts";
+import type { PrinterName, UserId } from "../../../daemon/domain/ids.ts";
 import type { User } from "../../../daemon/domain/user.ts";
 import { ask, browser, cookieOf, type Endpoint, furnished, screenOf, type ServedBox } from "./asking.ts";
 
@@ -162,6 +163,9 @@ test("a bound screen is its terminal: it shows it, presses its keys, and is nobo
   const screen = await screenOf(it, "hall");
   const view = (await ask(screen, "GET", "/api/v1/kiosk")).json;
   assert.deepEqual([view.terminal, view.currency, view.simulated, view.uri], ["hall", "EUR", true, "ipp://127.0.0.1:8631/ipp/print/main"]);
+  const { origin, pathname, searchParams } = new URL(view.portal);
+  assert.deepEqual([origin, pathname, searchParams.get("printer")], [new URL((await it.box.deps.status()).http).origin, "/", "hall"]);
+  assert.ok(isShownNow(it.box.deps, "hall" as PrinterName, searchParams.get("code") ?? ""), view.portal);
   assert.equal((await ask(screen, "POST", "/api/v1/kiosk/keys", { body: { keys: "1#" } })).status, 200);
   assert.deepEqual(it.box.typed, ["1#"]);
   assert.equal((await ask(screen, "GET", "/api/v1/me")).status, 401, "a screen is nobody");

@@ -1,11 +1,23 @@
 // Tests the act that a timeline offers beside a refusal: the setting that stood in the way, or more credit, and nothing once the job is over.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { TimelineEntry } from "../../../daemon/api/contract/timeline.ts";
 import type { PrinterName, UserId } from "../../../daemon/domain/ids.ts";
 import { type Refusal, refuse } from "../../../daemon/domain/refusal.ts";
 import { ask, furnished } from "./asking.ts";
 
 const by = { kind: "operator", name: "test" } as const;
+
+test("a document that was never fetched is told as expired, with the pages that it saved", async () => {
+  await using it = await furnished();
+  const ann = it.box.deps.accounting.ask({ name: "user-by-login", login: "ann" })?.id as UserId;
+  const { id: job } = it.box.hold("letter", ann);
+  await it.box.deps.accounting.propose({ name: "cancel-job", by: { kind: "box", name: "test" }, job, reason: "retention" });
+  const { json } = await ask(it.socket, "GET", "/api/v1/users/ann/timeline");
+  const entry = (json.entries as TimelineEntry[]).find((each) => each.job === job);
+  assert.deepEqual([entry?.state, entry?.by, entry?.remedy], ["expired", undefined, undefined]);
+  assert.match(entry?.sentence ?? "", /\d+ pages? saved$/);
+});
 
 test("each refusal leads to what mends it, as long as the document waits", async () => {
   await using it = await furnished();

@@ -4,8 +4,8 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import { openBooks, Reading } from "../../../daemon/books/index.ts";
-import { approvalOf, refundOf, type UserId } from "../../../daemon/domain/ids.ts";
+import { openBooks, Reading, type TimelineQuery } from "../../../daemon/books/index.ts";
+import { approvalOf, type PrinterName, refundOf, type UserId } from "../../../daemon/domain/ids.ts";
 import { isFault } from "../../../daemon/runtime/faults.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 import { Ledger } from "./ledger.ts";
@@ -24,6 +24,24 @@ function opened(t: TestContext) {
   const keep = (some: Ledger): void => books.file.append(some.rows, { incarnation: "one", revision: ++revision });
   return { books, clock, reading, keep };
 }
+
+test("a timeline is narrowed to expired documents, to a printer, and to a span of time", async (t) => {
+  const { reading, keep } = opened(t);
+  const some = new Ledger();
+  const [hall, attic] = ["hall" as PrinterName, "attic" as PrinterName];
+  const [essay] = some.printed("ann", 500, "Essay", undefined, { printer: hall });
+  const [letter] = some.printed("ann", 500, "Letter", undefined, { printer: attic });
+  const [expired] = some.printed("ann", 1, "", undefined, { ended: "canceled", impressions: 0, reason: "retention" });
+  const [deleted] = some.printed("ann", 1, "", undefined, { ended: "canceled", impressions: 0, reason: "twice" });
+  some.topUp("ann", 100);
+  keep(some);
+  const found = async (asked: Partial<TimelineQuery>): Promise<string[]> =>
+    (await reading.ask("timeline", { user: "ann" as UserId, limit: 9, ...asked })).map(({ row }) => row.id);
+  assert.deepEqual(await found({ state: "expired" }), [expired.id]);
+  assert.deepEqual(await found({ state: "deleted" }), [deleted.id]);
+  assert.deepEqual(await found({ printer: hall }), [essay.id]);
+  assert.deepEqual(await found({ from: letter.at, to: deleted.at }), [expired.id, letter.id]);
+});
 
 test("what was just written is read, and each question has its own answer", async (t) => {
   const { reading, keep } = opened(t);
