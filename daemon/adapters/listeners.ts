@@ -34,6 +34,7 @@ import { type FirstRun, openFirstRun } from "../people/first-run.ts";
 import { SignedInPeople } from "../people/signed-in-people.ts";
 import { openSetup, type Setup } from "../people/setup.ts";
 import { RecentProofs } from "../people/recent-proofs.ts";
+import { faxGateway } from "../api/internet-faxes.ts";
 import { fetchMailToPrint, printMail } from "../api/mail-print.ts";
 import { watchAlerts } from "../api/alerts.ts";
 import { sendMailOrders, watchIncidents } from "../api/mail-orders.ts";
@@ -190,6 +191,7 @@ async function receiveMail({ config, settings, shutdown, log }: ListenersParts, 
   const listener = await startSmtpListener(listen, {
     address: () => settings.config.mailToPrint.address,
     take: (raw, origin) => printMail(deps, raw, origin, resolve),
+    faxes: faxGateway(deps),
     tls,
     onlyEncrypted: () => settings.config.mailToPrint.onlyEncrypted,
     log: log.child("smtp"),

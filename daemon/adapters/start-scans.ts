@@ -69,12 +69,12 @@ export async function startScans(parts: ScansStart): Promise<ScanService> {
   const bookings = new ScanBookings({
     ...{ ...parts, store, scans, log },
     nextNumber: () => printing.spool.nextNumber(),
-    title: () => say(config.language, "copier.title.scan"),
+    title: (service) => say(config.language, `copier.title.${service}`),
   });
   shutdown.add("bookings of scans", () => bookings.close());
   const trust = await openTrust(join(data, "scanner-certificates.json"));
   const terminal = new TerminalScans({
-    ...{ scans, clock, log, stay: parts.stay },
+    ...{ scans, visits, clock, log, stay: parts.stay },
     closed: (port) => printing.guard.at(port),
     accept: (authority, fingerprint) => trust.accept(authority, fingerprint),
   });

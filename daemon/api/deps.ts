@@ -170,11 +170,11 @@ export interface Deps {
   readonly language: Language;
 }
 
-export interface ScanService extends Pick<Scans, "all" | "targets" | "assign" | "remove" | "trial" | "take"> {
+export interface ScanService extends Pick<Scans, "all" | "targets" | "assign" | "remove" | "trial" | "take" | "usersAt"> {
   /** A person's own scans, on all boxes. */
   readonly personal: Pick<PersonalScans, "list" | "act" | "read">;
   /** Scans that were started at terminals. */
-  readonly terminal: Pick<TerminalScans, "of" | "start" | "stop">;
+  readonly terminal: Pick<TerminalScans, "of" | "start" | "stop" | "answer">;
   /** User who is signed in at a terminal now. */
   signedIn(terminal: TerminalName): UserId | undefined;
   /** Scanner that has this network address. */

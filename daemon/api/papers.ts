@@ -79,7 +79,9 @@ function exchangesOf({ accounting, settings, clock }: Deps): Pick<RegisterFacts,
     webhooks: [...new Set(accounting.ask({ name: "webhooks" }).map(({ url }) => hostOf(url)))],
     programs: accounting.ask({ name: "api-keys" }).flatMap(({ name, endsAt = Infinity }) => (endsAt > clock.now() ? [name] : [])),
     mailsReports: accounting.ask({ name: "report-mails" }).length > 0,
-    ...(scanners.length > 0 ? { scans: { days: scans.keepDays, ...defined({ folder: server }) } } : {}),
+    ...(scanners.length > 0
+      ? { scans: { days: scans.keepDays, ...defined({ folder: server, faxes: scanners.find(({ ifax }) => ifax)?.ifax }) } }
+      : {}),
   };
 }
 

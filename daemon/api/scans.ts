@@ -1,13 +1,14 @@
 // Scans, for those who set them up, for their owners, and for the screen beside a scanner.
 import { Readable } from "node:stream";
 import { defined } from "../domain/defined.ts";
-import type { ScanId, ScannerName, TerminalName } from "../domain/ids.ts";
+import type { CopierName, ScanId, ScannerName, TerminalName } from "../domain/ids.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
 import { functionOf, type Scanner, type Scanning, serverOf, typedFolder } from "../domain/scan.ts";
 import type { User } from "../domain/user.ts";
 import type { ScanAct } from "../scans/personal-scans.ts";
 import type { Scan } from "../scans/scan-store.ts";
-import { scannersOf, targetAt } from "../scans/scanners.ts";
+import { countsScans, scannersOf, targetAt } from "../scans/scanners.ts";
+import type { TerminalScan } from "../scans/terminal-scans.ts";
 import type { Language } from "../words/index.ts";
 import { sentence } from "../words/refusals.ts";
 import type { KioskScanView, ScannerView, ScanningView, scanRoutes, ScanView } from "./contract/scans.ts";
@@ -31,7 +32,9 @@ export const scanHandlers: Handlers<typeof scanRoutes> = {
     const { version = 0, ...scanning } = deps.accounting.ask({ name: "scanning" });
     const before = scanning.scanners.find((each) => each.name === name);
     const ftpHash = password === undefined ? before?.ftpHash : password === "" ? "" : await deps.secrets.hashSecret(password);
-    const filled = Object.entries({ ...before, ...body, ftpHash }).filter(([, value]) => value !== undefined && value !== "");
+    const filled = Object.entries({ ...before, ...body, ftpHash }).filter(
+      ([, value]) => value !== undefined && value !== "" && value !== false,
+    );
     const scanner = { ...Object.fromEntries(filled), name } as Scanner;
     const scanners = [...scanning.scanners.filter((each) => each !== before), scanner].sort((a, b) => (a.name < b.name ? -1 : 1));
     const set = await deps.accounting.propose({ name: "set-scanning", by, scanning: { ...scanning, scanners }, version });
@@ -113,6 +116,13 @@ export const scanHandlers: Handlers<typeof scanRoutes> = {
     return deps.scans.terminal.start(terminal, { ...wish, user, scanner, to }) ?? kioskScanView(deps, terminal, language);
   },
 
+  "PUT /api/v1/kiosk/scan": async (deps, { terminal, language, body }) => {
+    const user = deps.scans.signedIn(terminal);
+    if (user === undefined) return refuse("sign-in-failed");
+    await deps.scans.terminal.answer(terminal, user, body.act);
+    return kioskScanView(deps, terminal, language);
+  },
+
   "DELETE /api/v1/kiosk/scan": (deps, { terminal }) => {
     const user = deps.scans.signedIn(terminal);
     if (user !== undefined) deps.scans.terminal.stop(terminal, user);
@@ -138,8 +148,14 @@ function kioskScanView(deps: Deps, terminal: TerminalName, language: Language): 
       bytes: scan?.bytes,
       cut: scan?.isCut,
     }),
+    ...(scan?.state === "ready" ? costOf(deps, scan) : {}),
     ...(scan?.refusal ? { sentence: sentence(language, scan.refusal, deps.currency) } : {}),
   };
+}
+
+function costOf({ accounting }: Deps, { scanner, user, pages }: TerminalScan): Pick<KioskScanView, "price" | "counted"> {
+  const price = accounting.ask({ name: "scan-price", copier: scanner as string as CopierName, user, pages });
+  return { price, ...defined({ counted: countsScans(accounting, scanner) || undefined }) };
 }
 
 /** Scans of the people whom the caller may see, and those of nobody. */
@@ -192,10 +208,11 @@ function scanningView({ scans }: Deps, { scanners, to, groups = {}, folder, mail
   };
 }
 
-function scanView({ id, name, scanner, at, bytes, pages, isCut, to, problem, nextAt, arrived }: Scan): ScanView {
+function scanView({ id, name, scanner, at, bytes, pages, isCut, to, faxTo, problem, nextAt, arrived }: Scan): ScanView {
   return {
     ...{ id, name, scanner, at, bytes },
-    ...defined({ pages, cut: isCut, to }),
+    ...defined({ pages, cut: isCut }),
+    ...(to === "fax" ? defined({ faxTo }) : defined({ to })),
     ...(arrived ? { arrivedAt: arrived.at } : defined({ problem, nextAt })),
   };
 }

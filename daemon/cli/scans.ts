@@ -83,11 +83,12 @@ const scannerVerbs = (scan: Cli, run: RunCommand, language: Language): Cli =>
           .option("terminal", word("terminal"))
           .option("escl", word("escl"))
           .option("mail", word("mail"))
-          .option("ftp", { type: "boolean", describe: say(language, "cli.option.scan-ftp") });
+          .option("ftp", { type: "boolean", describe: say(language, "cli.option.scan-ftp") })
+          .option("ifax", { type: "boolean", describe: say(language, "cli.option.scan-ifax") });
       },
-      run(async (context, { name, address, terminal, escl, mail, ftp }) => {
+      run(async (context, { name, address, terminal, escl, mail, ftp, ifax }) => {
         const password = ftp ? await firstLineOfInput(context, `${say(context.language, "admin.scanner.password")}: `) : undefined;
-        const given = Object.entries({ address, terminal, escl, mail, password }).filter(([, value]) => value !== undefined);
+        const given = Object.entries({ address, terminal, escl, mail, password, ifax }).filter(([, value]) => value !== undefined);
         const value = await context.client.call("PUT /api/v1/scanning/scanners/{scanner}", {
           params: { scanner: name },
           body: Object.fromEntries(given),

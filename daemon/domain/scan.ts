@@ -22,6 +22,8 @@ export interface Scanner {
   readonly ftpHash?: string;
   /** Address from which its mail comes, where a mailbox receives it. */
   readonly mail?: string;
+  /** Sends Internet faxes through this box: a TIFF that it mails to another address than that for documents is one. */
+  readonly ifax?: true;
 }
 
 /** Account and folder on a file server. */
@@ -68,12 +70,19 @@ export const scanProblems = [
   "mail-missing", // the person has no address
   "mail-large",
   "mail-failed",
+  "fax-refused", // the mail server refuses an Internet fax for good
   "right-missing",
 ] as const;
 export type ScanProblem = (typeof scanProblems)[number];
 
 /** Problems that time alone does not mend: the scan waits on its owner's page. */
-const lasting: ReadonlySet<ScanProblem> = new Set<ScanProblem>(["folder-login", "mail-missing", "mail-large", "right-missing"]);
+const lasting: ReadonlySet<ScanProblem> = new Set<ScanProblem>([
+  "folder-login",
+  "mail-missing",
+  "mail-large",
+  "fax-refused",
+  "right-missing",
+]);
 export const isLasting = (problem: ScanProblem): boolean => lasting.has(problem);
 
 /** Destinations that a person may choose: set up, and not ticked away. `printer`: the same machine as the scanner. */

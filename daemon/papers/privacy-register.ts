@@ -22,7 +22,7 @@ export interface RegisterFacts {
   readonly programs: readonly string[];
   readonly mailsReports: boolean;
   /** Absent: no scanner is set up. */
-  readonly scans?: { readonly days: number; readonly folder?: string };
+  readonly scans?: { readonly days: number; readonly folder?: string; readonly faxes?: true };
   readonly mailToPrint: boolean;
   readonly visits: boolean;
   readonly holdHours: number;
@@ -123,6 +123,7 @@ function originsOf(facts: RegisterFacts): PaperSection {
       ...when(mailsReports, "Rapports d'impression envoyés par e-mail."),
       ...clouds.map((name) => `Fichiers lus, à la demande de la personne, dans : ${name}.`),
       ...(scans?.folder === undefined ? [] : [`Numérisations déposées sur : ${scans.folder}.`]),
+      ...when(scans?.faxes === true, "Fax par Internet envoyés par e-mail au destinataire que choisit la personne."),
       ...webhooks.map((host) => `Identifiants, pages et montants envoyés à : ${host}.`),
       ...programs.map((name) => `Programme ayant une clé d'accès : ${name}.`),
       ...when(mailToPrint, "Documents reçus par e-mail."),

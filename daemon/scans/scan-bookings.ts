@@ -1,5 +1,6 @@
-// Books the pages of scans for their owners, each scan once, where the machine's own counters do not.
+// Books the pages of scans and Internet faxes for their owners, each scan once, where the machine's own counters do not.
 import type { Accounting } from "../accounting.ts";
+import { defined } from "../domain/defined.ts";
 import type { BoxId, CopierName, JobId } from "../domain/ids.ts";
 import { isRefusal } from "../domain/refusal.ts";
 import type { Clock } from "../runtime/clock.ts";
@@ -15,8 +16,8 @@ export interface ScanBookingsParts {
   readonly accounting: Pick<Accounting, "ask" | "propose">;
   readonly box: BoxId;
   readonly nextNumber: () => Promise<number>;
-  /** Word for scans in lists. */
-  readonly title: () => string;
+  /** Word for scans or faxes in lists. */
+  readonly title: (service: "scan" | "fax") => string;
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -42,14 +43,19 @@ export class ScanBookings {
 
   async #book(): Promise<void> {
     const { store, accounting, box, nextNumber, title, log } = this.#parts;
-    for (const { id, scanner, owner: user, pages = 0 } of store.unbooked()) {
+    for (const { id, scanner, owner: user, pages = 0, faxTo, problem } of store.unbooked()) {
       if (user === undefined) continue;
       if (!countsScans(accounting, scanner)) {
+        const service = faxTo === undefined ? ("scan" as const) : ("fax" as const);
         const booked = await accounting
           .propose({
             ...{ name: "book-copies" as const, by: { kind: "box" as const, name: box }, copier: scanner as string as CopierName, user },
             // The id of the scan: told twice, it is booked once.
-            ...{ job: id as string as JobId, number: await nextNumber(), service: "scan" as const, title: title() },
+            ...{ job: id as string as JobId, number: await nextNumber(), service, title: title(service) },
+            ...defined({
+              isInternetFax: service === "fax" || undefined,
+              review: problem === "right-missing" ? ("copied-without-right" as const) : undefined,
+            }),
             sides: [{ color: false, size: "a4", count: pages }],
           })
           .catch((error: unknown) => void log.info("scans wait to be booked", { error }));

@@ -77,15 +77,16 @@ export class ScanDeliveries {
     const now = this.#parts.clock.now();
     const due = this.#parts.store
       .list()
-      .filter(
-        ({ id, nextAt, leavingSince }) => leavingSince === undefined && nextAt !== undefined && nextAt <= now && !this.#running.has(id),
-      )
+      .filter(({ id, arrived, leavingSince }) => !arrived && leavingSince === undefined && !this.#running.has(id))
+      .filter(({ nextAt }) => nextAt !== undefined && nextAt <= now)
       .toReversed();
     for (const scan of due) {
       if (this.#running.size >= mostAtOnce) return;
       if (scan.to === "folder" && this.#isHalted()) continue;
       const run = this.#deliver(scan)
-        .catch((error: unknown) => this.#failed(scan, { problem: `${scan.to === "mail" ? "mail" : "folder"}-failed`, told: String(error) }))
+        .catch((error: unknown) =>
+          this.#failed(scan, { problem: `${scan.to === "folder" ? "folder" : "mail"}-failed`, told: String(error) }),
+        )
         .catch((error: unknown) => this.#parts.log.error("a scan was not delivered", { error, scan: scan.id }))
         .finally(() => {
           this.#running.delete(scan.id);
@@ -106,7 +107,7 @@ export class ScanDeliveries {
     const { accounting, store, log } = this.#parts;
     const user = scan.owner && accounting.ask({ name: "user", id: scan.owner });
     if (!user || scan.to === "portal") return void (await store.change(scan.id, { nextAt: undefined }));
-    const outcome = scan.to === "mail" ? await this.#mail(scan, user) : await this.#file(scan, user);
+    const outcome = scan.to === "folder" ? await this.#file(scan, user) : await this.#mail(scan, user);
     if ("problem" in outcome) return this.#failed(scan, outcome);
     if (scan.to === "folder") this.#halt = undefined;
     await store.arrived(scan.id, outcome.name);
@@ -143,16 +144,22 @@ export class ScanDeliveries {
   async #mail(scan: Scan, user: User): Promise<FolderOutcome> {
     const { accounting, mailer, store } = this.#parts;
     if (!mailer.isSetUp) return { problem: "mail-off", told: "" };
-    if (!user.email) return { problem: "mail-missing", told: "" };
+    const faxTo = scan.to === "fax" ? scan.faxTo : undefined;
+    const to = faxTo ?? user.email;
+    if (!to) return { problem: "mail-missing", told: "" };
     if (scan.bytes > accounting.ask({ name: "scanning" }).mailBytes) return { problem: "mail-large", told: "" };
     const pieces: Uint8Array[] = [];
     for await (const piece of store.read(scan.id)) pieces.push(piece);
     const language = user.language === undefined ? this.#parts.language() : languageOf(user.language);
+    // A fax machine would print a text, or refuse it: a fax is its TIFF alone.
+    const texts = faxTo === undefined ? { text: say(language, "scan.mail.text") } : { text: "", html: "" };
     // Without the mailer's queue, which keeps its mail in clear: the scan waits here, sealed.
     const failure = await mailer.attempt({
-      ...{ to: user.email, language, subject: scan.name, text: say(language, "scan.mail.text") },
+      ...{ to, language, subject: scan.name, ...texts },
       attachments: [{ name: scan.name, type: scan.format, data: Buffer.concat(pieces).toString("base64") }],
     });
-    return failure ? { problem: failure.isFinal ? "mail-missing" : "mail-failed", told: failure.told } : { name: user.email };
+    if (!failure) return { name: to };
+    const lasting = faxTo === undefined ? "mail-missing" : "fax-refused";
+    return { problem: failure.isFinal ? lasting : "mail-failed", told: failure.told };
   }
 }

@@ -33,7 +33,11 @@ export interface Scan {
   readonly owner?: UserId;
   /** Users who were at the scanner's terminal at that time. */
   readonly near?: readonly UserId[];
-  readonly to?: ScanTarget;
+  readonly to?: ScanTarget | "fax";
+  /** Address to which its scanner sent it as an Internet fax. */
+  readonly faxTo?: string;
+  /** Its owner has not yet said at the terminal whether it is sent or deleted: it is neither booked nor on their page. */
+  readonly isHeld?: true;
   /** Its pages are booked for its owner, or by the machine's own counters. */
   readonly isBooked?: true;
   /** Tries to deliver it so far, and the time of the next one. */
@@ -181,7 +185,7 @@ export class ScanStore {
 
   /** Destroys the document; the record tells that it arrived. */
   async arrived(id: ScanId, name: string): Promise<void> {
-    await this.change(id, { arrived: { at: this.#parts.clock.now(), name } });
+    await this.change(id, { arrived: { at: this.#parts.clock.now(), name }, nextAt: undefined, problem: undefined });
     await destroyFile(this.#path(id, documentEnd));
   }
 
@@ -194,8 +198,8 @@ export class ScanStore {
     return this.#inTurn(async () => {
       const scan = this.#scans.get(id);
       if (!scan || !isUnbooked(scan)) return this.#forget(id);
-      const { scanner, at, format, bytes, pages, owner } = scan;
-      await this.#keep({ id, scanner, at, name: "", format, bytes, ...defined({ pages, owner }), isGone: true });
+      const { scanner, at, format, bytes, pages, owner, faxTo } = scan;
+      await this.#keep({ id, scanner, at, name: "", format, bytes, ...defined({ pages, owner, faxTo }), isGone: true });
       await destroyFile(this.#path(id, documentEnd));
     });
   }
@@ -256,7 +260,7 @@ export class ScanStore {
   }
 }
 
-const isUnbooked = ({ isBooked, owner, pages = 0 }: Scan): boolean => !isBooked && owner !== undefined && pages > 0;
+const isUnbooked = ({ isBooked, isHeld, owner, pages = 0 }: Scan): boolean => !isBooked && !isHeld && owner !== undefined && pages > 0;
 
 /** The format of the spool binds a document to an id. */
 const asJob = (id: ScanId): JobId => id as unknown as JobId;

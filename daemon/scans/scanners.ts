@@ -3,7 +3,8 @@ import type { Accounting } from "../accounting.ts";
 import { makerNamed } from "../copiers/makers/registry.ts";
 import type { Copier } from "../domain/copier.ts";
 import { defined } from "../domain/defined.ts";
-import type { UserId } from "../domain/ids.ts";
+import type { PrinterName, UserId } from "../domain/ids.ts";
+import { type GroupedPrinter, judgeRight } from "../domain/right.ts";
 import { type Scanner, type ScanTarget, targetsOf, usualTarget } from "../domain/scan.ts";
 
 type State = Pick<Accounting, "ask">;
@@ -26,10 +27,21 @@ export function countsScans(accounting: State, name: string): boolean {
   return copier.interface === "counters" && ("named" in maker ? maker.named.scan : maker.instances.scan) !== undefined;
 }
 
+/** Printer whose rights hold at a scanner: that of its copier, else the one of its name. */
+function machineOf(accounting: State, scanner: string): GroupedPrinter {
+  const printer = copierOf(accounting, scanner)?.printer;
+  return (printer && accounting.ask({ name: "printer", printer })) ?? { name: scanner as PrinterName };
+}
+
+/** Says whether a user's groups may send Internet faxes from a scanner. */
+export function maySendFaxes(accounting: State, user: UserId, scanner: string): boolean {
+  const groups = accounting.ask({ name: "user", id: user })?.groups ?? [];
+  return judgeRight(accounting.ask({ name: "rights" }), groups, "ifax", machineOf(accounting, scanner)).allowed;
+}
+
 /** Destinations that a user may choose, at a scanner by the rights of the printer that is the same machine. */
 export function targetsAt(accounting: State, user: UserId, scanner?: string): readonly ScanTarget[] {
-  const printer = scanner === undefined ? undefined : copierOf(accounting, scanner)?.printer;
-  const machine = printer === undefined ? undefined : accounting.ask({ name: "printer", printer });
+  const machine = scanner === undefined ? undefined : machineOf(accounting, scanner);
   const groups = accounting.ask({ name: "user", id: user })?.groups;
   return targetsOf(accounting.ask({ name: "scanning" }), accounting.ask({ name: "rights" }), groups, machine);
 }

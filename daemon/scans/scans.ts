@@ -42,6 +42,10 @@ export interface IncomingScan {
   /** Known where the scan was started at a terminal; else the user who is signed in there. */
   readonly owner?: UserId;
   readonly to?: ScanTarget;
+  /** Recipient of an Internet fax. */
+  readonly faxTo?: string;
+  /** Waits for `confirm` or `discard`. */
+  readonly isHeld?: true;
   /** Pages that were counted by the end of the document, and whether it broke off. */
   readonly told?: () => { readonly pages: number; readonly isCut: boolean };
 }
@@ -66,6 +70,8 @@ export class Scans {
   readonly #upkeep: ScheduledTask;
   readonly #unfollow: () => void;
   readonly #followers = new Set<() => void>();
+  readonly #closing = new AbortController();
+  readonly #resumed: Promise<void>;
 
   constructor(parts: ScansParts) {
     this.#parts = parts;
@@ -73,22 +79,29 @@ export class Scans {
     this.#upkeep = every(10 * minuteMs, "old scans", () => this.#forgetOld(), parts);
     this.#unfollow = parts.visits.follow((terminal, user) => void this.#near(terminal, user));
     void this.#upkeep.soon();
+    this.#resumed = this.#resume();
   }
 
   async close(): Promise<void> {
     this.#unfollow();
-    await Promise.all([this.#upkeep.stop(), this.#deliveries.close()]);
+    this.#closing.abort();
+    await Promise.all([this.#resumed, this.#upkeep.stop(), this.#deliveries.close()]);
   }
 
   scanner(name: string): Scanner | undefined {
     return scannersOf(this.#parts.accounting).find((each) => each.name === name);
   }
 
-  /** Durable when it resolves; pages are counted and the scan is delivered afterwards. */
-  async take({ scanner, name, document, owner, to, told }: IncomingScan): Promise<Scan | Refusal> {
-    const { store, clock, visits } = this.#parts;
+  /** Users who can have made what a scanner sends now: those signed in beside it in the last minute. */
+  usersAt(scanner: ScannerName): readonly UserId[] {
     const terminal = this.scanner(scanner)?.terminal;
-    const near = owner === undefined && terminal !== undefined ? visits.lately(terminal, lateMs) : [];
+    return terminal === undefined ? [] : this.#parts.visits.lately(terminal, lateMs);
+  }
+
+  /** Durable when it resolves; pages are counted and the scan is delivered afterwards. */
+  async take({ scanner, name, document, owner, faxTo, isHeld, told, ...incoming }: IncomingScan): Promise<Scan | Refusal> {
+    const { store, clock } = this.#parts;
+    const near = owner === undefined ? this.usersAt(scanner) : [];
     const arriving = await store.begin();
     let received: ReceivedScan | Refusal;
     try {
@@ -106,14 +119,26 @@ export class Scans {
     // A scan that two people could have made is given to neither.
     const theirs = owner ?? (near.length === 1 ? near[0] : undefined);
     const about = { scanner, name: this.#nameOf(name, format), near, ...(isCut ? { isCut } : {}) };
-    const scan = await arriving.end(format, { ...about, ...defined({ pages, owner: theirs, to }) }).catch(async (error: unknown) => {
-      await arriving.abort();
-      throw error;
-    });
-    void this.#settle(scan, clock.now() + (name === undefined ? 0 : renameMs)).catch((error: unknown) =>
-      this.#parts.log.error("a scan was not looked at", { error, scan: scan.id }),
-    );
+    const to = faxTo === undefined ? incoming.to : ("fax" as const);
+    const scan = await arriving
+      .end(format, { ...about, ...defined({ pages, owner: theirs, to, faxTo, isHeld }) })
+      .catch(async (error: unknown) => {
+        await arriving.abort();
+        throw error;
+      });
+    if (!isHeld) void this.#settle(scan, clock.now() + (name === undefined ? 0 : renameMs));
     return scan;
+  }
+
+  /** Lets a held scan go to its destination, and be booked. */
+  async confirm(id: ScanId): Promise<void> {
+    const scan = this.#parts.store.get(id);
+    if (scan?.isHeld) await this.#settle(scan, this.#parts.clock.now());
+  }
+
+  /** Destroys a held scan: nothing of it is booked. */
+  async discard(id: ScanId): Promise<void> {
+    if (this.#parts.store.get(id)?.isHeld) await this.#parts.store.destroy(id);
   }
 
   async rename(id: ScanId, name: string): Promise<void> {
@@ -123,7 +148,7 @@ export class Scans {
 
   /** A user's own scans, newest first. */
   of(user: UserId): readonly Scan[] {
-    return this.#parts.store.list().filter(({ owner }) => owner === user);
+    return this.#parts.store.list().filter(({ owner, isHeld }) => owner === user && !isHeld);
   }
 
   /** Scans of nobody that may be this user's. */
@@ -200,17 +225,33 @@ export class Scans {
     for (const changed of this.#followers) changed();
   }
 
+  /** Takes up the scans that the last run left halfway, oldest first. Held ones go on: a restart has ended their owners' visits. */
+  async #resume(): Promise<void> {
+    const { store, clock } = this.#parts;
+    for (const scan of store.list().toReversed()) {
+      if (this.#closing.signal.aborted) return;
+      if (!scan.arrived && (scan.isHeld || scan.pages === undefined || isUnplanned(scan))) await this.#settle(scan, clock.now());
+    }
+  }
+
+  /** Counts the pages and plans the delivery. What fails or is cut short here is done again at the next start. */
   async #settle(scan: Scan, from: number): Promise<void> {
-    const pages = scan.pages ?? (await this.#count(scan));
-    const counted = await this.#parts.store.change(scan.id, defined({ pages }));
-    if (counted?.owner !== undefined) await this.#plan(counted, from);
-    this.#tell();
+    try {
+      const pages = scan.pages ?? (await this.#count(scan));
+      if (this.#closing.signal.aborted) return;
+      const counted = await this.#parts.store.change(scan.id, { ...defined({ pages }), isHeld: undefined });
+      if (counted && isUnplanned(counted)) await this.#plan(counted, from);
+      this.#tell();
+    } catch (error) {
+      this.#parts.log.error("a scan was not looked at", { error, scan: scan.id });
+    }
   }
 
   async #count({ id, format, bytes }: Scan): Promise<number | undefined> {
     if (format === "application/octet-stream") return undefined;
     const { inspect, store, clock } = this.#parts;
-    const facts = await inspect(format, () => store.read(id), bytes, clock.timeout(countMs)).catch(() => undefined);
+    const signal = AbortSignal.any([clock.timeout(countMs), this.#closing.signal]);
+    const facts = await inspect(format, () => store.read(id), bytes, signal).catch(() => undefined);
     return facts === undefined || isRefusal(facts) ? undefined : facts.pages.length;
   }
 
@@ -253,6 +294,10 @@ export class Scans {
     return ending === undefined || /\.[A-Za-z]\w{2,4}$/.test(name) ? name : `${name}.${ending}`;
   }
 }
+
+/** Says whether a scan has an owner, and neither a destination with a time nor a reason to stay. */
+const isUnplanned = ({ owner, to, isCut, nextAt, problem, arrived }: Scan): boolean =>
+  owner !== undefined && !arrived && (to === undefined || (to !== "portal" && !isCut && nextAt === undefined && problem === undefined));
 
 export const unknownScan = (name: string): Refusal => refuse("no-such-thing", { kind: "scan", name });
 

@@ -1,6 +1,8 @@
-// Scans that are started at a terminal: one at a time for each, with what its screen shows of it.
+// Scans that are started at a terminal: one at a time for each, with what its screen shows of it. A scan is held until its owner has seen
+// its pages, size and price, and sends or discards it; the scan of a user who leaves is sent.
 import type { BlockList } from "node:net";
-import type { ScanId, TerminalName, UserId } from "../domain/ids.ts";
+import { defined } from "../domain/defined.ts";
+import type { ScanId, ScannerName, TerminalName, UserId } from "../domain/ids.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
 import type { Scanner, ScanTarget } from "../domain/scan.ts";
 import type { Clock } from "../runtime/clock.ts";
@@ -10,9 +12,11 @@ import type { ScanWish } from "./escl-messages.ts";
 import { scanPdf } from "./scan-pdf.ts";
 import type { Scan } from "./scan-store.ts";
 import type { Scans } from "./scans.ts";
+import type { TerminalVisits } from "./terminal-visits.ts";
 
 export interface TerminalScansParts {
-  readonly scans: Pick<Scans, "take">;
+  readonly scans: Pick<Scans, "take" | "confirm" | "discard">;
+  readonly visits: Pick<TerminalVisits, "now" | "followEnds">;
   readonly closed: (port: number) => BlockList;
   readonly accept: (authority: string, fingerprint: string) => Promise<boolean>;
   /** Keeps a visit from ending while its scan runs. */
@@ -23,8 +27,10 @@ export interface TerminalScansParts {
 
 export interface TerminalScan {
   readonly user: UserId;
+  readonly scanner: ScannerName;
   readonly to: ScanTarget;
-  readonly state: "scanning" | "done" | "failed";
+  /** `ready`: scanned, and held for its owner's answer. */
+  readonly state: "scanning" | "ready" | "done" | "failed";
   readonly pages: number;
   readonly scan?: ScanId;
   readonly bytes?: number;
@@ -43,9 +49,11 @@ const stayEveryMs = 5_000;
 export class TerminalScans {
   readonly #parts: TerminalScansParts;
   readonly #scans = new Map<TerminalName, TerminalScan & { readonly stop: AbortController }>();
+  readonly #unfollow: () => void;
 
   constructor(parts: TerminalScansParts) {
     this.#parts = parts;
+    this.#unfollow = parts.visits.followEnds((terminal) => this.#sendIfLeft(terminal));
   }
 
   /** The last scan of this user's at the terminal. */
@@ -58,8 +66,9 @@ export class TerminalScans {
   start(terminal: TerminalName, order: ScanOrder): Refusal | undefined {
     if (order.scanner.escl === undefined) return refuse("no-such-thing", { kind: "scanner", name: order.scanner.name });
     if (this.#scans.get(terminal)?.state === "scanning") return refuse("scan-not-made", { detail: "scan-busy" });
+    void this.#send(terminal);
     const stop = new AbortController();
-    this.#scans.set(terminal, { user: order.user, to: order.to, state: "scanning", pages: 0, stop });
+    this.#scans.set(terminal, { user: order.user, scanner: order.scanner.name, to: order.to, state: "scanning", pages: 0, stop });
     void this.#run(terminal, order, stop.signal).catch((error: unknown) => {
       this.#parts.log.error("a scan at a terminal failed", { error, terminal });
       this.#change(terminal, { state: "failed", refusal: refuse("scan-not-made") });
@@ -73,8 +82,29 @@ export class TerminalScans {
     if (scan?.user === user) scan.stop.abort();
   }
 
+  /** Sends or discards the scan that is ready for this user. A second answer changes nothing. */
+  async answer(terminal: TerminalName, user: UserId, act: "send" | "discard"): Promise<void> {
+    const { state, scan } = this.of(terminal, user) ?? {};
+    if (state !== "ready" || scan === undefined) return;
+    if (act === "send") return this.#send(terminal);
+    this.#scans.delete(terminal);
+    await this.#parts.scans.discard(scan);
+  }
+
   close(): void {
+    this.#unfollow();
     for (const { stop } of this.#scans.values()) stop.abort();
+  }
+
+  async #send(terminal: TerminalName): Promise<void> {
+    const { state, scan } = this.#scans.get(terminal) ?? {};
+    if (state !== "ready" || scan === undefined) return;
+    this.#change(terminal, { state: "done" });
+    await this.#parts.scans.confirm(scan);
+  }
+
+  #sendIfLeft(terminal: TerminalName): void {
+    if (this.#parts.visits.now(terminal) !== this.#scans.get(terminal)?.user) void this.#send(terminal);
   }
 
   #change(terminal: TerminalName, changed: Partial<TerminalScan>): void {
@@ -94,7 +124,8 @@ export class TerminalScans {
     try {
       const outcome = await this.#scan(terminal, order, signal, new EsclScanner(order.scanner.escl ?? "", { clock, closed, accept }));
       if (isRefusal(outcome)) this.#change(terminal, { state: "failed", refusal: outcome });
-      else this.#change(terminal, { state: "done", scan: outcome.id, bytes: outcome.bytes, ...(outcome.isCut ? { isCut: true } : {}) });
+      else this.#change(terminal, { state: "ready", scan: outcome.id, bytes: outcome.bytes, ...defined({ isCut: outcome.isCut }) });
+      this.#sendIfLeft(terminal);
     } finally {
       isRunning = false;
       stay(terminal);
@@ -115,7 +146,14 @@ export class TerminalScans {
         this.#parts.log.warn("a scan broke off", { error, scanner: scanner.name });
       },
     });
-    const taken = await this.#parts.scans.take({ scanner: scanner.name, document, owner: user, to, told: () => ({ pages, isCut }) });
+    const taken = await this.#parts.scans.take({
+      scanner: scanner.name,
+      document,
+      owner: user,
+      to,
+      isHeld: true,
+      told: () => ({ pages, isCut }),
+    });
     // Nothing lay in the feeder, or on the glass, that could be scanned.
     return isRefusal(taken) && taken.refused === "document-empty" ? refuse("scan-not-made", isCut ? { detail: "scan-silent" } : {}) : taken;
   }

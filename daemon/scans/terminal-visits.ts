@@ -16,6 +16,7 @@ export class TerminalVisits {
   readonly #clock: Pick<Clock, "monotonic">;
   readonly #visits = new Map<TerminalName, Visit[]>();
   readonly #followers = new Set<(terminal: TerminalName, user: UserId) => void>();
+  readonly #endFollowers = new Set<(terminal: TerminalName) => void>();
 
   constructor(clock: Pick<Clock, "monotonic">) {
     this.#clock = clock;
@@ -30,6 +31,7 @@ export class TerminalVisits {
     for (const tell of this.#followers) tell(terminal, user);
     return () => {
       visit.to ??= this.#clock.monotonic();
+      for (const tell of this.#endFollowers) tell(terminal);
     };
   }
 
@@ -49,5 +51,11 @@ export class TerminalVisits {
   follow(signedIn: (terminal: TerminalName, user: UserId) => void): () => void {
     this.#followers.add(signedIn);
     return () => this.#followers.delete(signedIn);
+  }
+
+  /** Calls whenever a visit ends. The answer stops the calls. */
+  followEnds(ended: (terminal: TerminalName) => void): () => void {
+    this.#endFollowers.add(ended);
+    return () => this.#endFollowers.delete(ended);
   }
 }

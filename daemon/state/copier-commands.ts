@@ -19,6 +19,8 @@ export interface CopierCommandTypes {
       job: JobId;
       number: number;
       service: CopierService;
+      /** The fax went by mail: its right is `ifax`. */
+      isInternetFax?: true;
       /** Word for the pages in lists, in the language of the box. */
       title: string;
       sides: Tally;

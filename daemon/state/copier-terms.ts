@@ -3,16 +3,26 @@ import { left, spendable } from "../domain/account.ts";
 import { type CopierFunction, copierFunctions, type CopierTerms } from "../domain/copier.ts";
 import { defined } from "../domain/defined.ts";
 import type { Tally } from "../domain/document.ts";
+import type { Money } from "../domain/money.ts";
 import { quoteCopies } from "../domain/price.ts";
 import { hasChoice } from "../domain/unit.ts";
 import { isPresent } from "../domain/user.ts";
 import { isOpenAt, judgeCopies } from "./decide/copy-rules.ts";
-import { activityOf, mayUse, pricesThere } from "./decide/copies.ts";
+import { activityOf, copierNamed, mayScan, mayUse, pricesThere } from "./decide/copies.ts";
 import { creditNow } from "./credit.ts";
 import { keys } from "./keys.ts";
-import type { Query } from "./queries.ts";
+import type { Answer, Query } from "./queries.ts";
 import { limitsFor, quotaAccountOf } from "./quotas.ts";
 import type { StateReader } from "./reader.ts";
+
+/** Queries about copiers. */
+export type CopierQuery = Query<"copiers" | "copier-terms" | "scan-price">;
+
+/** Answers which copiers there are, and what a person may do and pays there. */
+export function copierQuestion(query: CopierQuery, state: StateReader): Answer<CopierQuery["name"]> {
+  if (query.name === "copiers") return [...state.scan("/q/copier/")];
+  return query.name === "copier-terms" ? termsAt(state, query) : scanPrice(state, query);
+}
 
 export function termsAt(
   state: StateReader,
@@ -33,7 +43,7 @@ export function termsAt(
     return lefts.length === 0 ? undefined : Math.min(...lefts);
   };
   const isAllowed = (each: CopierFunction): boolean =>
-    mayUse(state, copier, user, each === "scan" ? "scan-mail" : each) &&
+    (each === "scan" ? mayScan(state, copier, user) : mayUse(state, copier, user, each)) &&
     (each === "scan" || each === "fax" || (each === "copy" ? judged(false).allowed : judged(true).allowsColor));
   return {
     functions: isOpenAt(state, copier, state.at) ? copierFunctions.filter(isAllowed) : [],
@@ -42,6 +52,12 @@ export function termsAt(
     ...defined({ pages: leftIn("pages"), colorPages: leftIn("color") }),
     ...(user.asksActivity && hasChoice(user) && activity === undefined ? { asksActivity: true } : {}),
   };
+}
+
+/** Price at which a scan of so many pages is booked for a person. */
+function scanPrice(state: StateReader, { copier, user, pages }: Query<"scan-price">): Money {
+  const own = pricesThere(state, copierNamed(state, copier), state.get(keys.user(user)));
+  return quoteCopies("scan", [{ color: false, size: "a4", count: pages }], own).total;
 }
 
 /** Copies of a visit with the next ones: a rule about many pages closes the copier before they are too many. */

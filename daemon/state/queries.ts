@@ -265,6 +265,8 @@ export interface Questions {
     },
     CopierTerms | undefined,
   ];
+  /** `copier`: the name of the scanner. */
+  "scan-price": [{ copier: CopierName; user: UserId; pages: number }, Money];
   "reader-profiles": [object, ReaderProfiles];
   "payment-contracts": [object, readonly PaymentContract[]];
   "payment-contract": [{ contract: ContractName }, PaymentContract | undefined];

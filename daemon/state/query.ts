@@ -27,7 +27,7 @@ import { levelOf } from "./levels.ts";
 import type { Answer, JobFilter, PersonCredit, Query, QueryName } from "./queries.ts";
 import { administers } from "./decide/delegations.ts";
 import { priceRelease } from "./decide/pricing.ts";
-import { termsAt } from "./copier-terms.ts";
+import { type CopierQuery, copierQuestion } from "./copier-terms.ts";
 import { type PaymentQuery, paymentQuestion } from "./payments.ts";
 import { limitQuestion, type LimitQuery } from "./limits.ts";
 import type { StateReader } from "./reader.ts";
@@ -316,8 +316,7 @@ type PrintingQuery = Query<
   | "prices"
   | "terminal"
   | "terminals"
-  | "copiers"
-  | "copier-terms"
+  | CopierQuery["name"]
   | "reader-profiles"
   | "scanning"
   | "screen"
@@ -360,9 +359,9 @@ function printingQuestion(query: PrintingQuery, state: StateReader): Answer<Prin
     case "terminals":
       return [...state.scan("/q/terminal/")];
     case "copiers":
-      return [...state.scan("/q/copier/")];
     case "copier-terms":
-      return termsAt(state, query);
+    case "scan-price":
+      return copierQuestion(query, state);
     case "reader-profiles":
       return state.get(keys.readerProfiles) ?? {};
     case "scanning":

@@ -44,11 +44,11 @@ export async function benches(): Promise<Figure[]> {
   }
 }
 
-/** Presses the button at the terminal's screen. */
+/** Presses the buttons at the terminal's screen: scan, then send. */
 async function scanAt(http: string, token: string): Promise<void> {
-  const send = (path: string, body: object, cookie = ""): Promise<Response> =>
+  const send = (path: string, body: object, cookie = "", method = "POST"): Promise<Response> =>
     fetch(new URL(path, http), {
-      method: "POST",
+      method,
       body: JSON.stringify(body),
       headers: { "content-type": "application/json", "quoin-csrf": "kiosk", cookie },
     });
@@ -56,4 +56,8 @@ async function scanAt(http: string, token: string): Promise<void> {
   const cookie = bound.headers.getSetCookie()[0]?.split(";")[0] ?? "";
   const begun = await send("/api/v1/kiosk/scan", { scanner: "copier", color: "color", duplex: false, to: "folder" }, cookie);
   if (!begun.ok) throw new Error(await begun.text());
+  await until("the scan to be sent", async () => {
+    const { state } = (await (await send("/api/v1/kiosk/scan", { act: "send" }, cookie, "PUT")).json()) as { state?: string };
+    return state === "done" || undefined;
+  });
 }

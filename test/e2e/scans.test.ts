@@ -1,4 +1,5 @@
-// Tests scans with a real box: started at the terminal's screen, sent by FTP and by mail, into a folder of a real file server.
+// Tests scans with a real box: started at the terminal's screen, sent by FTP and by mail, into a folder of a real file server. And
+// Internet faxes.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { mkdir, readdir, readFile } from "node:fs/promises";
@@ -12,11 +13,13 @@ import { startEsclScanner } from "../fakes/escl-scanner.ts";
 import { freePort } from "../fakes/free-port.ts";
 import { scannedPage } from "../fakes/scanned-page.ts";
 import { startFileServer } from "../fakes/smbd.ts";
+import { startSmtpServer } from "../fakes/smtp-server.ts";
+import { tiffFile } from "../fixtures/tiff-bytes.ts";
 import { needs } from "../setup/tools.ts";
 import { type TestBox, endedJobs, hallConfig, until } from "./box-process.ts";
 import { browserTestMs as timeout, savedText } from "./browser.ts";
 import { consoleAt } from "./console.ts";
-import { hall, heldJobs } from "./hall.ts";
+import { hall, heldJobs, printed } from "./hall.ts";
 import { screenAt } from "./kiosk-screen.ts";
 import { amelieAt } from "./portal-person.ts";
 
@@ -82,6 +85,49 @@ test("scans sent by FTP and by mail are of the person at the terminal, and wait 
   assert.deepEqual(await readFile(join(server.folder, "amelie", "Scan0002.pdf")), document);
 });
 
+test("an Internet fax of a person with the right is sent on and charged as a fax; any other is refused at the scanner", async (t) => {
+  await using server = await startSmtpServer();
+  const smtp = await freePort();
+  const mail = `mail: { server: 127.0.0.1, port: ${server.port}, encryption: none, sender: print@school.example, anomalies: [] }\n`;
+  const listen = `mailToPrint: { address: documents@school.example, listen: "127.0.0.1:${smtp}" }\n`;
+  const { box } = await hall(t, { box: { config: hallConfig + mail + listen } });
+  await box.quoin("price", "set", "default", "--copier", "scan=0.01,fax=0.10");
+  await box.quoin("scan", "scanner", "copier", "--address", "127.0.0.1", "--terminal", "hall");
+  const page = { width: 172, height: 228, dpi: 20, kind: "gray", pixel: () => [255] } as const;
+  const tiff = tiffFile([page, page]);
+  const transport = createTransport({ host: "127.0.0.1", port: smtp, tls: { rejectUnauthorized: false } });
+  const fax = (content = tiff, to = "fax@town-hall.example") =>
+    transport.sendMail({ from: "copier@school.example", to, attachments: [{ filename: "Fax.tif", content }] });
+
+  await assert.rejects(fax(), /550 5.1.1/, "the scanner is not set up for it");
+  await box.quoin("scan", "scanner", "copier", "--ifax");
+  await assert.rejects(fax(), /550 .*sign in/);
+  await card(box);
+  await box.quoin("right", "set", "*", "ifax", "no");
+  await assert.rejects(fax(), /550 .*may not send Internet faxes/);
+  await box.quoin("right", "set", "*", "ifax", "yes");
+  await box.quoin("right", "set", "*", "fax", "no");
+  await assert.rejects(fax(Buffer.from(testDocument("Scan"))), /554 .*TIFF/);
+  assert.deepEqual(await scansIn(box), []);
+
+  const { rejected } = await fax(tiff, "fax@town-hall.example, second@town-hall.example");
+  assert.deepEqual(rejected, ["second@town-hall.example"]);
+  const sent = await server.mail(({ to }) => to.includes("fax@town-hall.example"));
+  const [head = "", body = ""] = sent.text.split("\n\n");
+  assert.match(head, /^Content-Type: image\/tiff/m);
+  assert.deepEqual(Buffer.from(body, "base64"), tiff);
+  const [row] = await printed(box);
+  assert.deepEqual([row?.service, row?.login, row?.impressions, row?.charged, row?.review], ["fax", "amelie", 2, 2_000, undefined]);
+
+  server.refusesRecipients = "550 no such mailbox";
+  await fax(tiff, "wrong@town-hall.example");
+  await until("the refusal", async () =>
+    (await scansIn(box)).find(({ faxTo, problem }) => faxTo === "wrong@town-hall.example" && problem === "fax-refused"),
+  );
+  await box.quoin("scan", "scanner", "copier", "--no-ifax");
+  await assert.rejects(fax(), /550 5.1.1/);
+});
+
 test("a scan is started at the screen, set up in the console, and found on its owner's page", {
   skip: needs("chromium-headless-shell"),
   timeout,
@@ -97,12 +143,14 @@ test("a scan is started at the screen, set up in the console, and found on its o
   await form.getByLabel(say("fr", "admin.name"), { exact: true }).fill("copieur");
   await form.getByLabel(say("fr", "admin.scanner.terminal")).selectOption("hall");
   await form.getByLabel(say("fr", "admin.scanner.escl")).fill(device.address);
+  await form.getByLabel(say("fr", "admin.scanner.ifax")).check();
   await desk.picture("scanner-form");
   await desk.accessible();
   await form.getByRole("button", { name: say("fr", "admin.scanner.add") }).click();
   await desk.page.getByRole("link", { name: "copieur" }).waitFor();
 
-  device.sheets = 4;
+  assert.equal((await box.client.call("GET /api/v1/scanning", {})).scanners[0]?.ifax, true);
+  await box.quoin("price", "set", "default", "--copier", "scan=0.01");
   const screens = [
     await screenAt(t, box, { size: { width: 1280, height: 800 } }),
     await screenAt(t, box, { size: { width: 390, height: 844 } }),
@@ -114,11 +162,28 @@ test("a scan is started at the screen, set up in the console, and found on its o
     await each.page.getByRole("heading", { name: say("fr", "kiosk.scan.title") }).waitFor();
     await each.picture(`scan-${i === 0 ? 1280 : 390}`);
   }
-  await screen.page
-    .getByRole("dialog")
-    .getByRole("button", { name: say("fr", "kiosk.scan.start") })
-    .click();
-  await screen.page.getByRole("heading", { name: /^4 pages numérisées/ }).waitFor();
+  const panel = screen.page.getByRole("dialog");
+  const scan = async (sheets: number): Promise<void> => {
+    device.sheets = sheets;
+    await panel.getByRole("button", { name: say("fr", "kiosk.scan.start") }).click();
+    await panel.getByRole("heading", { name: new RegExp(`^${sheets} pages numérisées, \\d.*o$`) }).waitFor();
+  };
+  await scan(2);
+  await panel.getByRole("button", { name: say("fr", "kiosk.scan.discard") }).click();
+  await scan(4);
+  const keep = panel.getByRole("button", { name: /^Garder.*0,04/ });
+  await keep.waitFor();
+  await screen.picture("scan-ready-1280");
+  await screen.page.setViewportSize({ width: 390, height: 844 });
+  await screen.picture("scan-ready-390");
+  await screen.page.setViewportSize({ width: 1280, height: 800 });
+  assert.deepEqual(await endedJobs(box), []);
+  await keep.click();
+  await panel.getByText(say("fr", "kiosk.scan.done.portal")).waitFor();
+  assert.deepEqual(
+    (await printed(box)).map(({ service, impressions, charged }) => [service, impressions, charged]),
+    [["scan", 4, 400]],
+  );
   await screen.picture("scan-done-1280");
 
   const { page, picture, accessible } = await amelieAt(t, box, { size: "phone" });

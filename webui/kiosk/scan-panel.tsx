@@ -1,6 +1,6 @@
-// Scans at the terminal: how, and where to; then the pages as they come, and what became of them.
+// Scans at the terminal: how, and where to; then the pages as they come, their size and price before they are sent, and what became of them.
 import { UnstyledButton } from "@mantine/core";
-import { IconPlayerStop, IconScan, IconX } from "@tabler/icons-react";
+import { IconPlayerStop, IconScan, IconSend, IconTrash, IconX } from "@tabler/icons-react";
 import { useQueryClient } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import { createPortal } from "react-dom";
@@ -22,13 +22,14 @@ interface Props {
 
 export default function ScanPanel({ scan, close }: Props) {
   // A scan that ended before the panel was opened is not shown again.
-  const [isFresh, setFresh] = useState(scan.state !== "scanning");
+  const [isFresh, setFresh] = useState(scan.state !== "scanning" && scan.state !== "ready");
   useOwnKeys(close);
   const stage = isFresh || scan.state === undefined ? undefined : scan.state;
   return createPortal(
     <div className={`${css.base} ${panel.panel}`} role="dialog" aria-modal="true">
       {stage === undefined && <Choices scan={scan} close={close} begun={() => setFresh(false)} />}
       {stage === "scanning" && <Running scan={scan} />}
+      {stage === "ready" && <Ready scan={scan} />}
       {(stage === "done" || stage === "failed") && <Ended scan={scan} close={close} again={() => setFresh(true)} />}
     </div>,
     document.body,
@@ -143,6 +144,48 @@ function Running({ scan: { pages = 0 } }: Pick<Props, "scan">) {
       </Body>
       <Rail>
         <Act keys="" icon={IconPlayerStop} label={say("kiosk.scan.stop")} disabled={stopping.isPending} act={() => stopping.mutate()} />
+      </Rail>
+    </>
+  );
+}
+
+/** Pages, size and price of a scan, before it is sent or deleted. */
+function Ready({ scan }: Pick<Props, "scan">) {
+  const { say, language, money } = useWording();
+  const { pages = 0, bytes = 0, price = 0, counted, cut, to = "portal", mailBytes } = scan;
+  const client = useQueryClient();
+  const answering = useAct(
+    (act: "send" | "discard") => ask("PUT /api/v1/kiosk/scan", { body: { act } }),
+    (now) => client.setQueryData(["kiosk", "scan"], now),
+  );
+  const isTooLarge = to === "mail" && bytes > mailBytes;
+  const goesTo = cut || isTooLarge ? "portal" : to;
+  return (
+    <>
+      <Body center>
+        <Heading>{say("kiosk.scan.done", { n: pages, size: formatBytes(language, bytes) })}</Heading>
+        {(cut || isTooLarge) && <p className={css.warning}>{say(cut ? "portal.scans.cut" : "kiosk.scan.ready.large")}</p>}
+        <p className={css.text}>{say(`kiosk.scan.ready.${goesTo}`)}</p>
+        {counted && price > 0 && <p className={css.text}>{say("kiosk.scan.ready.counted")}</p>}
+        {answering.error && <p className={css.warning}>{answering.error.message}</p>}
+      </Body>
+      <Rail>
+        <Act
+          keys=""
+          icon={IconTrash}
+          label={say("kiosk.scan.discard")}
+          disabled={answering.isPending}
+          act={() => answering.mutate("discard")}
+        />
+        <Act
+          keys=""
+          kind="main"
+          icon={IconSend}
+          label={say(goesTo === "portal" ? "kiosk.scan.keep" : "kiosk.scan.send")}
+          sum={money(price)}
+          disabled={answering.isPending}
+          act={() => answering.mutate("send")}
+        />
       </Rail>
     </>
   );

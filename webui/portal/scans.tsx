@@ -82,11 +82,13 @@ function Scan({ scan, mine }: { readonly scan: ScanView; readonly mine: MyScans 
   );
 }
 
-function Whereabouts({ scan: { to, problem, nextAt, arrivedAt } }: { readonly scan: ScanView }) {
+function Whereabouts({ scan: { to: target, faxTo, problem, nextAt, arrivedAt } }: { readonly scan: ScanView }) {
   const { say } = useWords();
+  const to = faxTo === undefined ? target : "fax";
   if (to === undefined || to === "portal") return null;
-  if (arrivedAt !== undefined) return <State tone="ready">{say(`portal.scans.arrived.${to}`)}</State>;
-  return nextAt === undefined || problem !== undefined ? null : <State tone="waiting">{say(`portal.scans.sending.${to}`)}</State>;
+  const values = { address: faxTo ?? "" };
+  if (arrivedAt !== undefined) return <State tone="ready">{say(`portal.scans.arrived.${to}`, values)}</State>;
+  return nextAt === undefined || problem !== undefined ? null : <State tone="waiting">{say(`portal.scans.sending.${to}`, values)}</State>;
 }
 
 function Acts({

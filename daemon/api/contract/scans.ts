@@ -3,7 +3,7 @@ import { z } from "zod";
 import { namePattern, type ScanId, type ScannerName } from "../../domain/ids.ts";
 import { scanProblems, scanTargets } from "../../domain/scan.ts";
 import { routes } from "./route.ts";
-import { done, email, groupName, terminalName, time, typedLogin, version } from "./shapes.ts";
+import { done, email, groupName, moneyOut, terminalName, time, typedLogin, version } from "./shapes.ts";
 
 const person = { who: "person" as const };
 const operator = { who: "operator" as const };
@@ -21,6 +21,8 @@ const scannerView = z
     mail: z.string().exactOptional(),
     /** Has a password for FTP. */
     ftp: z.boolean(),
+    /** Sends Internet faxes through this box. */
+    ifax: z.literal(true).exactOptional(),
   })
   .meta({ id: "Scanner" });
 export type ScannerView = z.output<typeof scannerView>;
@@ -50,6 +52,8 @@ const scanView = z
     /** Its end is missing. */
     cut: z.literal(true).exactOptional(),
     to: target.exactOptional(),
+    /** Recipient, where it is sent as an Internet fax. */
+    faxTo: z.string().exactOptional(),
     /** Reason why it has not arrived, and when it is sent again. */
     problem: z.enum(scanProblems).exactOptional(),
     nextAt: time.exactOptional(),
@@ -74,7 +78,11 @@ const kioskScanView = z
     targets: z.array(target),
     to: target.exactOptional(),
     mailBytes: z.int(),
-    state: z.enum(["scanning", "done", "failed"]).exactOptional(),
+    /** `ready`: scanned, and neither sent nor discarded yet. */
+    state: z.enum(["scanning", "ready", "done", "failed"]).exactOptional(),
+    price: moneyOut.exactOptional(),
+    /** The machine's own counters book the pages, also those of a discarded scan. */
+    counted: z.literal(true).exactOptional(),
     pages: z.int().exactOptional(),
     bytes: z.int().exactOptional(),
     cut: z.literal(true).exactOptional(),
@@ -119,6 +127,7 @@ export const scanRoutes = routes({
       escl: z.union([z.literal(""), z.url({ protocol: /^https?$/ }).max(253)]).exactOptional(),
       mail: email.exactOptional(),
       password: z.string().max(200).exactOptional().meta({ description: "with which it signs in by FTP" }),
+      ifax: z.boolean().exactOptional(),
     }),
     answer: scannerView,
   },
@@ -183,6 +192,12 @@ export const scanRoutes = routes({
       duplex: z.boolean(),
       to: target,
     }),
+    answer: kioskScanView,
+  },
+  "PUT /api/v1/kiosk/scan": {
+    ...kiosk,
+    summary: "Send or discard the scan that is ready. Without an answer it is sent when the person leaves",
+    body: z.strictObject({ act: z.enum(["send", "discard"]) }),
     answer: kioskScanView,
   },
   "DELETE /api/v1/kiosk/scan": { ...kiosk, summary: "Stop the scan. Pages that came already are kept", answer: done },

@@ -4,13 +4,14 @@ import type { Copier, CopierReview, CopierService } from "../../domain/copier.ts
 import { defined } from "../../domain/defined.ts";
 import type { Tally } from "../../domain/document.ts";
 import { takenFromGrants } from "../../domain/grant.ts";
-import { type AccountId, copyingOf, type PrinterName, type QueueName, revenue, userAccount } from "../../domain/ids.ts";
+import { type AccountId, type CopierName, copyingOf, type PrinterName, type QueueName, revenue, userAccount } from "../../domain/ids.ts";
 import type { JobReport } from "../../domain/ledger.ts";
 import { type Money, money, zero } from "../../domain/money.ts";
 import { type OwnPrices, type PriceProfile, pricesFor, type Quote, quoteCopies } from "../../domain/price.ts";
 import { usedOf } from "../../domain/quota.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { judgeRight, type PrinterFunction } from "../../domain/right.ts";
+import { functionOf } from "../../domain/scan.ts";
 import { hasChoice } from "../../domain/unit.ts";
 import type { User } from "../../domain/user.ts";
 import { isDueWithPrints, vatIn } from "../../domain/vat.ts";
@@ -37,7 +38,7 @@ export function bookCopies(command: Command<"book-copies">, view: View, _stamp: 
     return refuse("bad-input", { field: "pages", detail: "too-many", n: mostCopied });
   // Told again after an answer that was lost.
   if (hasEnded(view, job, past)) return { impressions: count, charged: zero, isRepeat: true };
-  const copier: Copier = view.get(keys.copier(command.copier)) ?? { name: command.copier, address: "", interface: "none" };
+  const copier = copierNamed(view, command.copier);
   const user = command.user === undefined ? undefined : view.get(keys.user(command.user));
   const own = pricesThere(view, copier, user);
   const whole = quoteCopies(service, sides, own);
@@ -152,12 +153,11 @@ function reviewOf(
   view: View,
   copier: Copier,
   user: User,
-  { command: { service, sides }, quote, whole, isRuledOut }: CopyReview,
+  { command: { service, sides, isInternetFax }, quote, whole, isRuledOut }: CopyReview,
 ): CopierReview | undefined {
   const hasColor = service === "copy" && sides.some(({ color, count }) => color && count > 0);
-  const needed: readonly PrinterFunction[] = { copy: ["copy" as const], scan: [], fax: ["fax" as const] }[service];
-  if (isRuledOut || ![...needed, ...(hasColor ? (["copy-color"] as const) : [])].every((each) => mayUse(view, copier, user, each)))
-    return "copied-without-right";
+  const isAllowed = service === "scan" ? mayScan(view, copier, user) : mayUse(view, copier, user, isInternetFax ? "ifax" : service);
+  if (isRuledOut || !isAllowed || (hasColor && !mayUse(view, copier, user, "copy-color"))) return "copied-without-right";
   return quote.impressions < whole.impressions ? "copied-beyond-credit" : undefined;
 }
 
@@ -168,6 +168,14 @@ export function mayUse(view: Pick<Reads, "get">, copier: Copier, { groups = [] }
   const rights = view.get(keys.rights);
   return rights === undefined || judgeRight(rights, groups, wanted, machineOf(view, copier)).allowed;
 }
+
+/** Says whether a person may scan to any destination: a counter does not tell where a scan went. */
+export const mayScan = (view: Pick<Reads, "get">, copier: Copier, user: User): boolean =>
+  Object.values(functionOf).some((each) => mayUse(view, copier, user, each));
+
+/** Copier of this name; for a scanner that is no copier, one without an interface. */
+export const copierNamed = (view: Pick<Reads, "get">, name: CopierName): Copier =>
+  view.get(keys.copier(name)) ?? { name, address: "", interface: "none" };
 
 const machineOf = (view: Pick<Reads, "get">, { name, printer }: Copier) =>
   (printer === undefined ? undefined : view.get(keys.printer(printer))) ?? { name: name as string as PrinterName };

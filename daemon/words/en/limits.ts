@@ -95,6 +95,7 @@ export const limits = {
   "right.scan-mail": "Scan to mail",
   "right.fax": "Fax",
   "right.ifax": "Internet fax",
+  "right.ifax.hint": "“Internet fax” applies only to faxes that a scanner sends through Quoin.",
   "right.admin": "Administration",
   "right.free": "Free of charge",
   "right.unset": "Not set",

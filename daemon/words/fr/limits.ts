@@ -97,6 +97,7 @@ export const limits: Translation<typeof english> = {
   "right.scan-mail": "Scan vers mail",
   "right.fax": "Fax",
   "right.ifax": "iFax",
+  "right.ifax.hint": "« iFax » ne vaut que pour les fax qu'un scanner envoie par Quoin.",
   "right.admin": "Admin",
   "right.free": "Libre",
   "right.unset": "Non défini",

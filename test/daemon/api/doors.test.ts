@@ -86,6 +86,7 @@ const matrix: Record<string, string> = {
   "POST /api/v1/me/scans/{scan}/keep": "pm",
   "GET /api/v1/kiosk/scan": "k",
   "POST /api/v1/kiosk/scan": "k",
+  "PUT /api/v1/kiosk/scan": "k",
   "DELETE /api/v1/kiosk/scan": "k",
   "GET /api/v1/me/orders": "pm",
   "POST /api/v1/me/orders": "pm",

@@ -1,6 +1,8 @@
 // Tests whose a scan is, where it goes, and that nobody reads it on the disk meanwhile.
 import assert from "node:assert/strict";
+import { once } from "node:events";
 import { mkdir, mkdtemp, readdir, readFile, rm } from "node:fs/promises";
+import { BlockList } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
@@ -15,7 +17,10 @@ import { createLog } from "../../../daemon/runtime/log.ts";
 import { systemRandom } from "../../../daemon/runtime/random.ts";
 import { type Scan, ScanStore } from "../../../daemon/scans/scan-store.ts";
 import { Scans, type ScansParts } from "../../../daemon/scans/scans.ts";
+import { TerminalScans } from "../../../daemon/scans/terminal-scans.ts";
 import { TerminalVisits } from "../../../daemon/scans/terminal-visits.ts";
+import { startEsclScanner } from "../../fakes/escl-scanner.ts";
+import { scannedPage } from "../../fakes/scanned-page.ts";
 import { type FileServer, startFileServer } from "../../fakes/smbd.ts";
 import { needs } from "../../setup/tools.ts";
 
@@ -38,6 +43,10 @@ interface Site {
   scanning: Scanning;
   rights: Rights;
   mailFails: MailFailure | undefined;
+  /** Store of the last start. */
+  store: ScanStore;
+  /** The count of pages does not end before the box stops. */
+  isCountStuck: boolean;
   again(): Promise<Scans>;
 }
 
@@ -51,6 +60,7 @@ async function site(t: TestContext, clock: Clock = systemClock): Promise<Site> {
       ...{ directory, boxKey: new Uint8Array(32).fill(7), clock, random: systemRandom, log },
       limits: { documentBytes: 1e6, totalBytes: 2e6, keepFreeBytes: 0 },
     });
+    made.store = store;
     const ask = ({ name, id }: { readonly name: string; readonly id?: UserId }): unknown =>
       name === "scanning" ? made.scanning : name === "copiers" ? [] : name === "rights" ? made.rights : id && people.get(id);
     const scans = new Scans({
@@ -58,7 +68,11 @@ async function site(t: TestContext, clock: Clock = systemClock): Promise<Site> {
       accounting: { ask } as unknown as ScansParts["accounting"],
       secrets: { unseal: (text) => text },
       mailer: { isSetUp: true, attempt: async (mail) => made.mailFails ?? void made.mails.push(mail) },
-      inspect: async () => ({ pages: [{ color: false, size: "A4" }], copies: 1 }) as never,
+      inspect: async (_format, _open, _bytes, signal) => {
+        if (made.isCountStuck) await once(signal, "abort");
+        signal.throwIfAborted();
+        return { pages: [{ color: false, size: "A4" }], copies: 1 } as never;
+      },
     });
     open.push(scans);
     return scans;
@@ -67,6 +81,8 @@ async function site(t: TestContext, clock: Clock = systemClock): Promise<Site> {
     ...{ directory, visits, mails: [] as Mail[], rights: {} as Rights, mailFails: undefined as MailFailure | undefined, again: start },
     scanning: { ...noScanning, scanners: [{ name: scanner, terminal: hall }] } as Scanning,
     scans: undefined as unknown as Scans,
+    store: undefined as unknown as ScanStore,
+    isCountStuck: false,
   };
   made.scans = await start();
   t.after(async () => {
@@ -119,6 +135,76 @@ test("a scan belongs to the person who is signed in beside its scanner, also aft
   assert.deepEqual(await readdir(directory), [`${scan.id}.about`]);
 });
 
+test("a scan whose pages were being counted when the box stopped is counted, sent and up for booking after the start", async (t) => {
+  const made = await site(t);
+  made.scanning = { ...made.scanning, to: "mail" };
+  made.visits.begin(hall, amelie);
+  made.isCountStuck = true;
+  const scan = await take(made.scans);
+  await made.scans.close();
+  assert.deepEqual(made.store.list(), [scan], "as a kill leaves it");
+  made.isCountStuck = false;
+  const after = await made.again();
+  await until(() => after.of(amelie)[0]?.arrived);
+  assert.deepEqual([made.mails.length, made.store.unbooked().map(({ pages }) => pages)], [1, [1]]);
+});
+
+test("a scan at the terminal is held until its owner sends or discards it; leaving, the next scan and a restart send it", async (t) => {
+  await using device = await startEsclScanner((number) => scannedPage(number));
+  const made = await site(t);
+  const { scans, visits, mails } = made;
+  const terminal = new TerminalScans({
+    ...{ scans, visits, clock: systemClock, log: createLog({ level: "error" }) },
+    ...{ closed: () => new BlockList(), accept: async () => true, stay: () => undefined },
+  });
+  const start = (sheets: number): void => {
+    device.sheets = sheets;
+    terminal.start(hall, { user: amelie, scanner: { name: scanner, escl: device.address }, to: "mail", color: "grey", duplex: false });
+  };
+  const ready = async (sheets: number): Promise<void> => {
+    start(sheets);
+    await until(() => terminal.of(hall, amelie)?.state === "ready");
+  };
+  const sent = (count: number) => until(() => made.store.list().filter(({ arrived }) => arrived).length === count);
+
+  let leave = visits.begin(hall, amelie);
+  await ready(1);
+  await terminal.answer(hall, hugo, "send");
+  assert.deepEqual([scans.all().map(({ nextAt }) => nextAt), scans.of(amelie), made.store.unbooked()], [[undefined], [], []]);
+  await terminal.answer(hall, amelie, "discard");
+  assert.deepEqual(await readdir(made.directory), []);
+
+  await ready(2);
+  await terminal.answer(hall, amelie, "send");
+  await terminal.answer(hall, amelie, "discard");
+  await sent(1);
+  await ready(3);
+  await ready(4);
+  await sent(2);
+  leave();
+  await sent(3);
+  // She leaves while the pages are still coming.
+  leave = visits.begin(hall, amelie);
+  start(5);
+  leave();
+  await sent(4);
+
+  visits.begin(hall, amelie);
+  await ready(6);
+  terminal.close();
+  await scans.close();
+  await made.again();
+  await sent(5);
+  assert.equal(mails.length, 5);
+  assert.deepEqual(
+    made.store
+      .unbooked()
+      .map(({ pages }) => pages)
+      .toSorted(),
+    [2, 3, 4, 5, 6],
+  );
+});
+
 test("scans of an erased person are deleted, with their names", async (t) => {
   const { scans, visits, directory, again } = await site(t);
   visits.begin(hall, hugo);
@@ -161,6 +247,7 @@ test("a scan is mailed; one that is too large stays on its owner's page, and say
   await until(() => made.scans.of(amelie)[0]?.arrived);
   assert.equal(Buffer.from(made.mails[0]?.attachments?.[0]?.data ?? "", "base64").toString(), pdf.toString());
   await assert.rejects(documentOf(made.scans, scan));
+  assert.equal(made.scans.of(amelie)[0]?.nextAt, undefined, "no further try is planned");
   const large = await take(made.scans, Buffer.concat([pdf, Buffer.alloc(100, 32), Buffer.from("%%EOF")]));
   await until(() => made.scans.of(amelie).find(({ id, problem }) => id === large.id && problem === "mail-large"));
   assert.equal((await documentOf(made.scans, large)).length, large.bytes);

@@ -123,6 +123,16 @@ test("a person without the right who copied all the same pays, and it is listed"
   assert.equal(copied(world, "c2", { color: 1 }).review, "copied-without-right");
 });
 
+test("scans are listed where all three destinations are ticked away, and the copier is closed for them just then", () => {
+  const world = withCopier();
+  world.must({ name: "set-right", by: operator, group: "*", ticks: { "scan-mail": false, "scan-file": false } });
+  assert.equal(copied(world, "c1", { mono: 1, service: "scan" }).review, undefined);
+  assert.equal(terms(world)?.functions.includes("scan"), true);
+  world.must({ name: "set-right", by: operator, group: "*", ticks: { "scan-efile": false } });
+  assert.deepEqual(copied(world, "c2", { mono: 1, service: "scan" }), { impressions: 1, charged: 100, review: "copied-without-right" });
+  assert.equal(terms(world)?.functions.includes("scan"), false);
+});
+
 const rules = (world: World, ...all: readonly Omit<Rule, "id">[]): void =>
   void world.must({ name: "set-rules", by: operator, zone: "UTC", rules: all.map((rule, i) => ({ id: `r${i}`, ...rule })) });
 const terms = (world: World, asked: Partial<Query<"copier-terms">> = {}) =>

@@ -54,6 +54,7 @@ export const frenchSummaries: Readonly<Record<RouteName, string>> = {
   "POST /api/v1/me/scans/{scan}/keep": "Reprendre une numérisation que je viens de supprimer",
   "GET /api/v1/kiosk/scan": "Les scanners à côté de cet écran, les destinations de la personne connectée, et où en est sa numérisation",
   "POST /api/v1/kiosk/scan": "Numériser ce qui est dans le chargeur, sinon sur la vitre, pour la personne connectée",
+  "PUT /api/v1/kiosk/scan": "Envoyer ou supprimer la numérisation qui est prête. Sans réponse, elle est envoyée au départ de la personne",
   "DELETE /api/v1/kiosk/scan": "Arrêter la numérisation. Les pages déjà arrivées sont gardées",
   "GET /api/v1/me/orders": "Mes commandes, les plus récentes d'abord, et ce que propose la reprographie",
   "POST /api/v1/me/orders": "Faire imprimer un de mes documents en attente par la reprographie, qui répond par un prix",

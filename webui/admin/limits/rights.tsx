@@ -134,6 +134,9 @@ export function RightsTable(place: PrinterSelection) {
       </Table.ScrollContainer>
       {found.length === 0 && <Text size="sm">{say("table.none")}</Text>}
       {found.length > mostRows && <Text size="sm">{say("table.capped", { n: mostRows, total: found.length })}</Text>}
+      <Text size="sm" c="dimmed">
+        {say("right.ifax.hint")}
+      </Text>
       <ProblemNotice error={act.error} />
       <AddGroup isAdding={act.isPending} add={(group, done) => act.mutate({ group, name: "print", tick: true }, { onSuccess: done })} />
     </>

@@ -1,5 +1,5 @@
 // Form for a scanner: where it stands, and the ways by which its scans come.
-import { Button, Group, NativeSelect, PasswordInput, Stack, TextInput } from "@mantine/core";
+import { Button, Checkbox, Group, NativeSelect, PasswordInput, Stack, TextInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { ScannerView } from "../../../daemon/api/contract/scans.ts";
@@ -18,13 +18,14 @@ export function ScannerForm({ scanner, done }: { readonly scanner?: ScannerView;
     ...{ address: scanner?.address ?? "", terminal: scanner?.terminal ?? "", escl: scanner?.escl ?? "", mail: scanner?.mail ?? "" },
     password: "",
   });
+  const [ifax, setIfax] = useState(scanner?.ifax ?? false);
   const field = (key: keyof typeof typed) => ({
     value: typed[key],
     onChange: (event: { readonly currentTarget: { readonly value: string } }) => setTyped({ ...typed, [key]: event.currentTarget.value }),
   });
   const saving = useAct(() => {
     const { password, ...rest } = typed;
-    const body = { ...rest, ...(password === "" ? {} : { password }) };
+    const body = { ...rest, ifax, ...(password === "" ? {} : { password }) };
     return ask("PUT /api/v1/scanning/scanners/{scanner}", { params: { scanner: name }, body });
   }, done);
   const removing = useAct(() => ask("DELETE /api/v1/scanning/scanners/{scanner}", { params: { scanner: name } }), done);
@@ -52,6 +53,12 @@ export function ScannerForm({ scanner, done }: { readonly scanner?: ScannerView;
           {...field("password")}
         />
         <TextInput label={say("admin.scanner.mail")} description={say("admin.scanner.mail.hint")} type="email" {...field("mail")} />
+        <Checkbox
+          label={say("admin.scanner.ifax")}
+          description={say("admin.scanner.ifax.hint")}
+          checked={ifax}
+          onChange={(event) => setIfax(event.currentTarget.checked)}
+        />
         <ProblemNotice error={saving.error ?? removing.error} />
         <Group>
           <Button type="submit" loading={saving.isPending}>
