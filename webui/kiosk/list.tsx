@@ -88,7 +88,7 @@ function Choice({ row, number }: { readonly row: Row; readonly number: number })
     >
       <Key of={String(number)} />
       <span className={tiles.name} dir="auto">
-        {title(row.title)}
+        <Title text={title(row.title)} />
       </span>
       <span className={tiles.facts}>
         {row.sentTwice && `${say("job.twice")} · `}
@@ -104,6 +104,18 @@ function Choice({ row, number }: { readonly row: Row; readonly number: number })
         {row.chosen && <IconCheck stroke={3} />}
       </span>
     </UnstyledButton>
+  );
+}
+
+/** Title of a row. A number at its end is set apart, to stay in sight: it tells "Sheet 12.pdf" from "Sheet 13.pdf". */
+function Title({ text }: { readonly text: string }) {
+  const numberAt = text.search(/ \(?\d{1,4}\)?(\.\w{2,4})?$/);
+  if (numberAt < 1) return text;
+  return (
+    <>
+      <span className={tiles.stem}>{text.slice(0, numberAt)}</span>
+      <span className={tiles.number}>{text.slice(numberAt)}</span>
+    </>
   );
 }
 
