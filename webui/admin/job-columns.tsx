@@ -61,6 +61,7 @@ function about(words: Words, addressOf: (job: string) => string) {
       sort: ({ number }) => number,
       cell: numberOf,
       figures: true,
+      spare: true,
     },
     title: {
       key: "title",
@@ -108,7 +109,7 @@ function about(words: Words, addressOf: (job: string) => string) {
     },
     queue: { key: "queue", head: say("admin.job.queue"), text: ({ queue }) => queue },
     printer: { key: "printer", head: say("admin.job.printer"), text: ({ printer = "" }) => printerName(printer) },
-    activity: { key: "activity", head: say("admin.job.activity"), text: ({ activity = "" }) => activity },
+    activity: { key: "activity", head: say("admin.job.activity"), text: ({ activity = "" }) => activity, spare: true },
   } satisfies Partial<Record<JobColumn, Column<JobView>>>;
 }
 

@@ -168,7 +168,7 @@ function columnsIn({ say, money, count }: Words, titles: UnitTitles): Column<Use
       cell: ({ reserved }) => reserved / 10_000,
       figures: true,
     },
-    { key: "cards", head: say("admin.account.ways"), text: ways, sort: ({ cards }) => count(cards) },
+    { key: "cards", head: say("admin.account.ways"), text: ways, sort: ({ cards }) => count(cards), spare: true },
     {
       key: "role",
       head: say("admin.account.role"),

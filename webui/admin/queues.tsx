@@ -158,6 +158,6 @@ function columnsIn(words: Words, addressOf: AsideControls["addressOf"]): Column<
     },
     { key: "printers", head: say("admin.page.printers"), text: ({ printers }) => printers.map(printerName).join(", ") },
     { key: "who", head: say("queue.who"), text: (queue) => sendersOf(words, queue) },
-    { key: "uri", head: say("admin.queue.uri"), text: ({ uri }) => uri },
+    { key: "uri", head: say("admin.queue.uri"), text: ({ uri }) => uri, spare: true },
   ];
 }

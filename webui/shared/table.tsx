@@ -14,6 +14,7 @@ import {
   UnstyledButton,
   VisuallyHidden,
 } from "@mantine/core";
+import { useMediaQuery } from "@mantine/hooks";
 import { IconArrowDown, IconArrowUp, IconColumns3, IconDownload, IconSearch } from "@tabler/icons-react";
 import { type ReactNode, useMemo, useState } from "react";
 import { Link } from "wouter";
@@ -39,6 +40,8 @@ export interface Column<Row> {
   readonly act?: true;
   /** Marks a column that is hidden until the user chooses it; files have it. */
   readonly seldom?: true;
+  /** Marks a column that is `seldom` on a small screen, where it would push others beyond the edge. */
+  readonly spare?: true;
 }
 
 export interface Selection {
@@ -75,7 +78,8 @@ const atOnce = 200;
 
 /** Table with its tools. It filters and sorts the rows itself, unless they are `partial`: then it shows them as given. */
 export function DataTable<Row>(props: TableProps<Row>) {
-  const { name, columns, rows, keyOf, isUrgent, empty, selection, partial } = props;
+  const { name, rows, keyOf, isUrgent, empty, selection, partial } = props;
+  const columns = useFitted(props.columns);
   const { say, language } = useWords();
   const view = useView();
   const [most, setMost] = useState(atOnce);
@@ -84,7 +88,7 @@ export function DataTable<Row>(props: TableProps<Row>) {
   const more = partial ? partial.more : found && found.length > most ? () => setMost(most + atOnce) : undefined;
   return (
     <Stack gap="sm">
-      <Tools {...props} view={view} found={found ?? []} />
+      <Tools {...props} columns={columns} view={view} found={found ?? []} />
       {found === undefined && <Skeleton h={220} />}
       {found?.length === 0 &&
         (view.filter === "" ? (
@@ -116,6 +120,15 @@ export function DataTable<Row>(props: TableProps<Row>) {
       )}
     </Stack>
   );
+}
+
+/** Too wide for a phone's cards, too narrow for all columns. */
+const smallScreen = "(min-width: 701px) and (max-width: 900px)";
+
+/** Returns the columns, the spare ones as seldom on a small screen. */
+function useFitted<Row>(columns: readonly Column<Row>[]): readonly Column<Row>[] {
+  const isSmall = useMediaQuery(smallScreen, false, { getInitialValueInEffect: false });
+  return useMemo(() => columns.map((column) => (isSmall && column.spare ? { ...column, seldom: true } : column)), [columns, isSmall]);
 }
 
 const hiddenOf = <Row,>(columns: readonly Column<Row>[], hidden: View["hidden"]): readonly string[] =>
