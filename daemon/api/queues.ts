@@ -1,7 +1,7 @@
 // Queues: what users print to.
 import { defined } from "../domain/defined.ts";
 import type { Queue } from "../domain/printing.ts";
-import { isRefusal } from "../domain/refusal.ts";
+import { isRefusal, refuse } from "../domain/refusal.ts";
 import { fill } from "../words/index.ts";
 import { printAddress } from "./address.ts";
 import type { QueueView, queueRoutes } from "./contract/printing.ts";
@@ -47,7 +47,10 @@ export const queueHandlers: Handlers<typeof queueRoutes> = {
 
   "GET /api/v1/queues/addresses": async (deps) => ({ queues: await queueAddresses(deps) }),
 
-  "DELETE /api/v1/queues/{queue}": (deps, { params, by }) => deps.accounting.propose({ name: "remove-queue", by, queue: params.queue }),
+  "DELETE /api/v1/queues/{queue}": ({ accounting }, { params: { queue }, query, by }) =>
+    query.ifEmpty && accounting.ask({ name: "jobs", queue }).length > 0
+      ? refuse("still-in-use", { kind: "queue", name: queue })
+      : accounting.propose({ name: "remove-queue", by, queue }),
 };
 
 /** Over TLS where the box has it. */

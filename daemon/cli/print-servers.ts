@@ -196,7 +196,7 @@ function boxRemovals(context: Context): BoxRemovals {
     }
   };
   return {
-    removeQueue: (queue) => remove(() => client.call("DELETE /api/v1/queues/{queue}", { params: { queue } })),
+    removeQueue: (queue) => remove(() => client.call("DELETE /api/v1/queues/{queue}", { params: { queue }, query: { ifEmpty: true } })),
     removePrinter: (printer) => remove(() => client.call("DELETE /api/v1/printers/{printer}", { params: { printer } })),
   };
 }

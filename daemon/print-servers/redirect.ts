@@ -41,6 +41,7 @@ export type RedirectOutcome = Pick<CupsQueue, "name" | "shown"> &
 
 /** Requests to the box that undo needs. */
 export interface BoxRemovals {
+  /** Throws while documents wait there: without their queue they could not be released. */
   removeQueue(name: string): Promise<void>;
   removePrinter(name: string): Promise<void>;
 }

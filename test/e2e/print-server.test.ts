@@ -11,7 +11,7 @@ import { type CupsServer, type QueueToMake, savedQueues, startPrintServer, witho
 import { noCupsd } from "../fakes/cupsd.ts";
 import { boxProgram } from "../runner/joined-box.ts";
 import { type TestBox, hallConfig, until } from "./box-process.ts";
-import { hall, heldJobs, ownHall, person, printed } from "./hall.ts";
+import { hall, heldJobs, ownHall, person, pricedJobs, printed } from "./hall.ts";
 
 const run = promisify(execFile);
 const skip = noCupsd();
@@ -147,13 +147,25 @@ test("twenty queues print through the box under their names, and get their print
 const endedTitles = async (box: TestBox): Promise<readonly string[]> =>
   (await box.rows()).flatMap((row) => (row.kind === "job" ? [row.title] : []));
 
-test("a queue of the same name stays as it is, and prints through the box with a prefix", { skip }, async (t) => {
-  const { quoin, box, server } = await site(t, (printer) => [{ name: "school", device: `${printer}/2` }]);
+test("a queue of the same name needs a prefix; a document that waits at the box outlives the way back", { skip }, async (t) => {
+  const place = await site(t, (printer) => [{ name: "school", device: printer }]);
+  const { quoin, box, server } = place;
   const before = await savedQueues(server);
   assert.equal((await quoinRefused(box, server, "redirect", "school"))[0]?.why, "name-taken");
   assert.equal(await savedQueues(server), before);
-  const [school] = await quoin("redirect", "school", "--prefix", "lycee-");
+  const [school] = await quoin("redirect", "school", "--prefix", "lycee-", "--mode", "pull");
   assert.match(school?.to ?? "", /\/lycee-school$/);
+
+  await lp(place, "school");
+  const [waiting] = await pricedJobs(box, 1);
+  assert.equal((await quoin("undo", "--all"))[0]?.emptied, false);
+  await box.client.call("POST /api/v1/jobs/{job}/release", {
+    params: { job: waiting?.id ?? "" },
+    body: { printer: "hall" as never },
+    once: "after-the-way-back",
+  });
+  assert.equal((await printed(box))[0]?.impressions, 3);
+  assert.equal((await quoin("undo", "--all"))[0]?.emptied, true);
 });
 
 /** The same where nothing was done, which is exit code 1. */

@@ -3,7 +3,7 @@ import { z } from "zod";
 import { hours } from "./limits.ts";
 import { isOneSite } from "./networks.ts";
 import { routes } from "./route.ts";
-import { amount, cardNumber, done, groupName, moneyOut, priceName, printerName, queueName, terminalName, time, version } from "./shapes.ts";
+import { amount, cardNumber, done, groupName, moneyOut, priceName, printerName, queueName, terminalName, time, version, yes } from "./shapes.ts";
 
 const operator = { who: "operator" as const };
 
@@ -213,7 +213,13 @@ export const queueRoutes = routes({
     summary: "Addresses to print to, for the page that adds a printer",
     answer: z.object({ queues: z.array(z.object({ name: z.string(), uri: z.string(), default: z.boolean() })) }),
   },
-  "DELETE /api/v1/queues/{queue}": { ...operator, summary: "Remove a queue", params: queue, answer: done },
+  "DELETE /api/v1/queues/{queue}": {
+    ...operator,
+    summary: "Remove a queue",
+    params: queue,
+    query: z.object({ ifEmpty: yes.exactOptional().describe("refuse while documents wait or print there") }),
+    answer: done,
+  },
 });
 
 const sizesOf = (size: z.ZodExactOptional<z.ZodInt>) =>

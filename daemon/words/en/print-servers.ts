@@ -32,7 +32,7 @@ export const printServers = {
   "print-server.redirect.done": "{n} of {all} queues print through the box.",
   "print-server.undo.done": "{n} of {all} queues have their printers back.",
   "print-server.returned": "Prints as before",
-  "print-server.returned.waiting": "Prints as before. Run this again later to remove its queue at the box",
+  "print-server.returned.waiting": "Prints as before. The box keeps its queue: documents wait there, or it is off. Run this again later",
   "print-server.why.cable": "Unchanged: the printer is plugged into this server",
   "print-server.why.password": "Unchanged: the printer asks for a password",
   "print-server.why.device": "Unchanged: only this server can reach the printer",

@@ -34,7 +34,7 @@ export const printServers: Translation<typeof english> = {
   "print-server.redirect.done": "{n} files sur {all} passent par le boîtier.",
   "print-server.undo.done": "{n} files sur {all} ont retrouvé leur imprimante.",
   "print-server.returned": "Imprime comme avant",
-  "print-server.returned.waiting": "Imprime comme avant. Relancez plus tard pour retirer sa file du boîtier",
+  "print-server.returned.waiting": "Imprime comme avant. Le boîtier garde sa file : des documents y attendent, ou il est éteint. Relancez plus tard",
   "print-server.why.cable": "Inchangée : l'imprimante est branchée à ce serveur",
   "print-server.why.password": "Inchangée : l'imprimante demande un mot de passe",
   "print-server.why.device": "Inchangée : seul ce serveur atteint l'imprimante",
