@@ -98,7 +98,8 @@ function reachedBy({ hostname }: FastifyRequest, uri: string, name?: string): st
   return uri.replace(/^(ipps?:\/\/)(?:\[[^\]]*\]|[^:/]+)/, `$1${name ?? hostname.replace(/:\d+$/, "")}`);
 }
 
-function authorityOf({ certificates }: Deps): InstalledQueue["authority"] {
+/** The authority that computers have to trust; undefined where another one vouches for the box. */
+export function authorityOf({ certificates }: Deps): InstalledQueue["authority"] {
   const { source, authority: facts } = certificates.state();
   const authority = certificates.authority();
   if (source !== "own" || !facts || !authority) return undefined;

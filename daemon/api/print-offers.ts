@@ -1,6 +1,6 @@
 // Offers a cheaper printer for a long document that a computer is about to print by itself. Its owner takes the offer by printing the document
 // there; until then the computer waits.
-import { mostCopies, type Sides } from "../domain/document.ts";
+import { plainTicket, type Ticket } from "../domain/document.ts";
 import type { JobId, PrinterName } from "../domain/ids.ts";
 import { isHeld, type Job } from "../domain/job.ts";
 import { type Money, money } from "../domain/money.ts";
@@ -8,6 +8,7 @@ import { pricesFor, quote } from "../domain/price.ts";
 import { displayName, type Printer } from "../domain/printing.ts";
 import { isRefusal, refuse } from "../domain/refusal.ts";
 import type { User } from "../domain/user.ts";
+import { withCupsOptions } from "../print-servers/cups-options.ts";
 import type { printOfferRoutes } from "./contract/print-offers.ts";
 import type { Deps } from "./deps.ts";
 import type { Handlers } from "./handler.ts";
@@ -25,12 +26,12 @@ export const printOfferHandlers: Handlers<typeof printOfferRoutes> = {
     const queue = desk && accounting.ask({ name: "queues" }).find((one) => one.mode === "pull" && one.printers.includes(desk.name));
     const other = printers.find(({ name, uri }) => queue?.printers.includes(name) && !uri.startsWith("counted:"));
     const user = accounting.ask({ name: "user-by-name", typed: query.login, present: true });
-    if (!desk || !queue || !other || !user) return {};
+    const ticket = withCupsOptions({ ...plainTicket, copies: query.copies, sides: query.sides }, query.options);
+    if (!desk || !queue || !other || !user || !ticket) return {};
     const source = { mailed: "named", source: "ipp" } as const;
     const sent = await deps.upload({ user, queue, title: query.title, address: browser.address, document, declared, ...source });
     if (isRefusal(sent)) return {};
-    const wanted = { copies: query.copies, sides: query.sides };
-    const saved = await savedAt(deps, { sent, desk, other, user, ...wanted }).catch(async (error: unknown) => {
+    const saved = await savedAt(deps, { sent, desk, other, user, ticket }).catch(async (error: unknown) => {
       await withdraw(deps, sent.id);
       throw error;
     });
@@ -64,18 +65,16 @@ interface OfferedPrint {
   readonly desk: Printer;
   readonly other: Printer;
   readonly user: User;
-  readonly copies: number;
-  readonly sides: Sides;
+  readonly ticket: Ticket;
 }
 
 /** Difference of the prices; undefined where the document cannot be printed there. */
 async function savedAt(
   { accounting, clock, box }: Deps,
-  { sent, desk, other, user, copies, sides }: OfferedPrint,
+  { sent, desk, other, user, ticket }: OfferedPrint,
 ): Promise<Money | undefined> {
   const document = await described({ accounting, clock }, sent.id);
   if (!document?.facts) return undefined;
-  const ticket = { ...sent.ticket, copies: Math.min(mostCopies, copies), sides };
   // By the box: the key of a print server changes no jobs.
   const changed = await accounting.propose({ name: "change-job", by: { kind: "box", name: box }, job: sent.id, ticket });
   if (isRefusal(changed)) return undefined;

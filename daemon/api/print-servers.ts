@@ -15,6 +15,7 @@ import type { printServerRoutes } from "./contract/print-servers.ts";
 import type { Deps } from "./deps.ts";
 import { freeName } from "./discovery.ts";
 import type { Handlers } from "./handler.ts";
+import { authorityOf } from "./installers.ts";
 
 /** Port of LPR on Windows, where the box has no other. */
 const usualLpd = 515;
@@ -51,10 +52,11 @@ export const printServerHandlers: Handlers<typeof printServerRoutes> = {
     undo: undoScript(printers),
   }),
 
-  "POST /api/v1/print-logs/script": (_, { body: { address } }) => ({
-    windows: countingScript(new URL(address).origin),
-    linux: linuxScript(new URL(address).origin),
-  }),
+  "POST /api/v1/print-logs/script": (deps, { body: { address } }) => {
+    const { origin, protocol } = new URL(address);
+    const authority = protocol === "https:" ? authorityOf(deps) : undefined;
+    return { windows: countingScript(origin, authority?.der), linux: linuxScript(origin, authority?.pem) };
+  },
 
   "POST /api/v1/print-logs": async (deps, { document, query, by }) => {
     const bytes = await listBytes(document);
@@ -105,7 +107,8 @@ async function printerFor(
   const known = printers.find((printer) => printer.uri === uri);
   if (known) return { name: known.name, isNew: false };
   const name = freeName(title, new Set(printers.map((printer) => printer.name))) as PrinterName;
-  const added = await accounting.propose({ name: "set-printer", by, printer: name, uri, title: title.slice(0, 64) });
+  // Version 0: never in the place of a printer that another log has just added under this name.
+  const added = await accounting.propose({ name: "set-printer", by, printer: name, uri, title: title.slice(0, 64), version: 0 });
   return isRefusal(added) ? added : { name, isNew: true };
 }
 

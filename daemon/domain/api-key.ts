@@ -3,8 +3,8 @@ import type { Role } from "./user.ts";
 
 /** Roles that a key can have. A head of a department is a person. */
 const roleScopes = ["administrator", "operator", "cashier", "technician", "auditor"] as const satisfies readonly Role[];
-/** `read`: whatever can be seen, changing nothing. */
-export const keyScopes = ["read", "people", "jobs", "money", ...roleScopes] as const;
+/** `read`: whatever can be seen, changing nothing. `counting`: for computers that tell what they print by themselves. */
+export const keyScopes = ["read", "people", "jobs", "money", "counting", ...roleScopes] as const;
 export type KeyScope = (typeof keyScopes)[number];
 
 export interface ApiKey {

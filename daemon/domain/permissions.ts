@@ -24,6 +24,8 @@ const holders = {
   "printers.change": ["technician"],
   /** Queues and terminals, which printers of several sites share. */
   "queues.change": ["technician"],
+  /** Logs of what computers print by themselves, and their offers of a cheaper printer. */
+  "prints.count": ["technician"],
   "prices.see": ["operator", "technician", "auditor"],
   "prices.change": [],
   "reports.see": ["department-head", "auditor"],
@@ -60,6 +62,7 @@ export const scopesHave = (scopes: readonly KeyScope[], permission: Permission, 
   scopes.some((scope) => {
     if (scope === "administrator") return true;
     if (scope === "read") return reads && seeing.has(permission);
+    if (scope === "counting") return permission === "prints.count";
     if (scope === "people" || scope === "jobs" || scope === "money") return ofResource[scope].includes(permission);
     return (holders[permission] as readonly Role[]).includes(scope);
   });

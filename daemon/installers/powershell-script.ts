@@ -22,7 +22,8 @@ if (-not $me.IsInRole([Security.Principal.WindowsBuiltInRole]::Administrator)) {
 }
 `;
 
-const trust = (certificate: Buffer): string => `$bytes = [Convert]::FromBase64String(${quoted(certificate.toString("base64"))})
+/** Lines that make the computer trust an authority, given in DER. */
+export const trust = (certificate: Buffer): string => `$bytes = [Convert]::FromBase64String(${quoted(certificate.toString("base64"))})
 $authority = New-Object Security.Cryptography.X509Certificates.X509Certificate2 (, $bytes)
 $store = New-Object Security.Cryptography.X509Certificates.X509Store 'Root', 'LocalMachine'
 $store.Open('ReadWrite')

@@ -33,7 +33,8 @@ pages() {
 encoded() { printf %s "$1" | od -An -v -tx1 | tr -d '\n' | tr ' ' %; }
 box() { # path, and what curl takes
   path=$1; shift
-  curl -sf --max-time 30 -H @"$settings/key" "$@" "$box/api/v1/$path"
+  [ ! -s "$settings/authority.pem" ] || set -- --cacert "$settings/authority.pem" "$@"
+  curl -sSf --max-time 30 -H @"$settings/key" "$@" "$box/api/v1/$path"
 }
 send() { # file path
   box "$2" -H 'Content-Type: application/octet-stream' --data-binary @"$1"
@@ -52,9 +53,11 @@ if [ "$long" -gt 0 ] && [ $# -lt 6 ]; then
   whole=$(mktemp); trap 'rm -f "$whole"' EXIT
   cat > "$whole"; exec < "$whole"; known=$(pages)
 fi
-if [ "$long" -gt 0 ] && [ "$known" -gt "$long" ]; then
+# Only the first file of a job would reach the other printer.
+if [ "$long" -gt 0 ] && [ "$known" -gt "$long" ] && [ ! -e "\${original%1}2" ]; then
   about="server=$(encoded "$server")&printer=$(encoded "$PRINTER")&login=$(encoded "$user")&title=$(encoded "$title")"
-  offer=$(send "$original" "print-offers?$about&copies=$copies&sides=$sides" | field job)
+  wanted=$(printf %s "$options" | sed 's/job-password=[^ ]*//')
+  offer=$(send "$original" "print-offers?$about&copies=$copies&options=$(encoded "$wanted")" | field job)
   waited=0
   while [ -n "$offer" ]; do
     state=$(box "print-offers/$offer" | field state)
@@ -73,16 +76,18 @@ if [ $code -eq 0 ]; then
   # What the box did not take is sent with the next document.
   printf '%s %s %s [%s] total %s - %s %s - %s\n' "$PRINTER" "$user" "$job" "$(date '+%d/%b/%Y:%H:%M:%S %z')" "\${known:-$(pages)}" "$server" "$title" "$sides" >> "$settings/unsent"
   if mv "$settings/unsent" "$settings/sending.$$" 2> /dev/null; then
-    send "$settings/sending.$$" "print-logs?server=$(encoded "$server")" > /dev/null || cat "$settings/sending.$$" >> "$settings/unsent"
+    send "$settings/sending.$$" "print-logs?server=$(encoded "$server")" > /dev/null ||
+      { cat "$settings/sending.$$" >> "$settings/unsent"; echo "WARNING: Printed, but not counted yet: the box did not take the count." >&2; }
     rm -f "$settings/sending.$$"
   fi
 fi
 exit $code`.replaceAll("\\${", "${");
 
-export const linuxScript = (address: string): string =>
+/** The script that installs the backend, once the box has answered. `authority`: in PEM, where the box vouches for itself. */
+export const linuxScript = (address: string, authority = ""): string =>
   `#!/bin/sh
 # Quoin: counts what queues of this computer print by themselves. Run as root:
-#   sh quoin-count.sh KEY QUEUE...         KEY is a key of the box's API
+#   sh quoin-count.sh KEY QUEUE...         KEY is an API key with the scope counting
 #   sh quoin-count.sh --undo QUEUE...      gives them their own backend back
 # LONG=20 before it offers documents of more pages to a cheaper printer; PATIENCE=60 is how many seconds it waits for the answer.
 set -eu
@@ -99,8 +104,20 @@ if [ "$key" = --undo ]; then
   for queue; do point "$queue" "$(cat "$settings/devices/$queue")"; rm "$settings/devices/$queue"; echo "$queue: as before"; done
   exit 0
 fi
+# An empty log tries the address, the certificate and the key.
+trial=$(mktemp -d); trap 'rm -rf "$trial"' EXIT
+printf %s '${authority}' > "$trial/authority.pem"
+printf 'Authorization: Bearer %s\\n' "$key" > "$trial/key"
+status=$(echo | curl -sS --max-time 30 ${authority === "" ? "" : '--cacert "$trial/authority.pem" '}-H @"$trial/key" -H 'Content-Type: application/octet-stream' \\
+  --data-binary @- -o /dev/null -w '%{http_code}' '${address}/api/v1/print-logs') || status=000
+case $status in
+  200) ;;
+  401 | 403) echo "The box refuses this key: it needs the scope counting. Nothing was changed." >&2; exit 1 ;;
+  000) echo 'No connection to ${address}, for the reason above. Nothing was changed.' >&2; exit 1 ;;
+  *) echo "The box answered with status $status. Nothing was changed." >&2; exit 1 ;;
+esac
 mkdir -p "$settings/devices"
-printf 'Authorization: Bearer %s\\n' "$key" > "$settings/key"
+cp "$trial/key" "$trial/authority.pem" "$settings"
 printf "box='%s' server='%s' long=%d patience=%d\\n" '${address}' "$(uname -n)" "\${LONG:-0}" "\${PATIENCE:-60}" > "$settings/box"
 cat > "$backends/quoin" <<'BACKEND'
 ${backend}

@@ -1,4 +1,5 @@
 // Writes the PowerShell scripts that point printers of a Windows print server at a box, and back. Pure.
+import { trust } from "../installers/powershell-script.ts";
 
 export interface RedirectedPrinter {
   /** Its name on the server. */
@@ -68,12 +69,18 @@ export function undoScript(printers: readonly RedirectedPrinter[]): string {
   ]);
 }
 
-/** Sends what the computer printed since the last time. Group policy runs it as a scheduled task, with a key of the API. */
-export const countingScript = (address: string): string =>
+/**
+ * Sends what the computer printed since the last time, also where that is nothing: a first run by hand tries the box and the key. Group
+ * policy runs it as a scheduled task. `authority`: in DER, where the box vouches for itself.
+ */
+export const countingScript = (address: string, authority?: Buffer): string =>
   script([
     "# Quoin: sends this computer's print log (event 307) to the box. Run it every hour as SYSTEM: quoin-count.ps1 -Key KEY",
+    "# KEY is an API key with the scope counting. Run it once as administrator first: it says whether the box answers.",
     `param([Parameter(Mandatory = $true)][string]$Key, [string]$Box = ${quoted(address)})`,
     "$ErrorActionPreference = 'Stop'",
+    ...(authority ? trust(authority).trimEnd().split("\n") : []),
+    "[Net.ServicePointManager]::SecurityProtocol = [Net.SecurityProtocolType]::Tls12",
     "$log = 'Microsoft-Windows-PrintService/Operational'",
     "wevtutil set-log $log /enabled:true /quiet:true",
     "$mark = Join-Path $env:ProgramData 'Quoin\\last-print.txt'",
@@ -82,10 +89,11 @@ export const countingScript = (address: string): string =>
     "# A log that was cleared begins anew.",
     "if ($prints.Count -gt 0 -and $prints[-1].RecordId -lt $last) { $last = 0 }",
     "$prints = @($prints | Where-Object { $_.RecordId -gt $last } | Select-Object -First 1000)",
-    "if ($prints.Count -eq 0) { exit 0 }",
-    '$body = [Text.Encoding]::UTF8.GetBytes((($prints | ForEach-Object { $_.ToXml() }) -join "`n"))',
+    '$body = [Text.Encoding]::UTF8.GetBytes((($prints | ForEach-Object { $_.ToXml() }) -join "`n") + "`n")',
     '$headers = @{ Authorization = "Bearer $Key" }',
-    "Invoke-RestMethod -Method Post -Uri \"$Box/api/v1/print-logs\" -Headers $headers -ContentType 'application/octet-stream' -Body $body | Out-Null",
+    "$answer = Invoke-RestMethod -Method Post -Uri \"$Box/api/v1/print-logs\" -Headers $headers -ContentType 'application/octet-stream' -Body $body",
+    'Write-Output "OK  $($answer.counted) documents counted"',
+    "if ($prints.Count -eq 0) { exit 0 }",
     "New-Item -ItemType Directory -Force (Split-Path $mark) | Out-Null",
     "Set-Content $mark $prints[-1].RecordId",
   ]);

@@ -2,17 +2,17 @@
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { once } from "node:events";
-import { readFile, stat, writeFile } from "node:fs/promises";
+import { stat, writeFile } from "node:fs/promises";
 import { type AddressInfo, createServer } from "node:net";
-import { join } from "node:path";
 import { test } from "node:test";
 import { promisify } from "node:util";
 import { money } from "../../daemon/domain/money.ts";
+import { linuxScript } from "../../daemon/print-servers/linux-script.ts";
 import { testDocument } from "../../daemon/printing/printers/calibration.ts";
 import { savedQueues, startPrintServer } from "../fakes/cups-server.ts";
 import { noCupsd } from "../fakes/cupsd.ts";
 import { until } from "./box-process.ts";
-import { hall, heldJobs, pricedJobs, printed } from "./hall.ts";
+import { heldJobs, ownHall, pricedJobs, printed } from "./hall.ts";
 
 const run = promisify(execFile);
 
@@ -21,21 +21,29 @@ test("a desk printer is counted, and a long document is offered a cheaper printe
   const sink = createServer((socket) => void socket.on("data", (part) => inkjet.push(part)).on("error", () => undefined));
   await once(sink.listen(0, "127.0.0.1"), "listening");
   t.after(() => void sink.close());
-  const { box, printer } = await hall(t);
+  const { box, printer } = await ownHall(t, { box: { args: ["--https", "127.0.0.1:0"] } });
   const device = `socket://127.0.0.1:${(sink.address() as AddressInfo).port}/?waiteof=false&snmp=false`;
   const computer = await startPrintServer([{ name: "bureau", device, model: "drv:///sample.drv/laserjet.ppd" }]);
   t.after(() => computer.close());
   const before = await savedQueues(computer);
 
-  const { linux } = await box.client.call("POST /api/v1/print-logs/script", { body: { address: box.ready.http } });
+  const { linux } = await box.client.call("POST /api/v1/print-logs/script", { body: { address: box.ready.https ?? "" } });
   const [script, document] = [computer.at("quoin-count.sh"), computer.at("essay.pdf")];
   await writeFile(script, linux);
   await writeFile(document, testDocument("Essay"));
-  const key = (await readFile(join(box.data, "secrets/api-token"), "utf8")).trim();
+  const keyFor = async (scope: string): Promise<string> => String((await box.quoin("api-key", "add", scope, "--scopes", scope))["token"]);
+  const key = await keyFor("counting");
   const places = { CUPS: computer.at("etc"), SOCKET: computer.at("socket"), BACKENDS: computer.at("bin/backend") };
   const count = (patience: number, ...args: readonly string[]) =>
-    run("sh", [script, ...args], { env: { PATH: process.env["PATH"], ...places, LONG: "2", PATIENCE: String(patience) } });
-  const print = () => run("lp", ["-h", computer.at("socket"), "-U", "amelie", "-d", "bureau", "-t", "Cours n° 1", document]);
+    run("sh", [script, ...args], { env: { PATH: process.env["PATH"], ...places, LONG: "1", PATIENCE: String(patience) } });
+  const print = (...more: readonly string[]) => run("lp", ["-h", computer.at("socket"), "-U", "amelie", "-d", "bureau", "-t", "Cours n° 1", ...more, document]);
+
+  // Neither with another key, nor with a certificate that the script does not know, is anything installed.
+  await assert.rejects(count(2, await keyFor("read"), "bureau"), /The box refuses this key/);
+  await writeFile(script, linuxScript(box.ready.https ?? ""));
+  await assert.rejects(count(2, key, "bureau"), /certificate.*No connection to https:/s);
+  await assert.rejects(stat(computer.at("etc/quoin-count")), { code: "ENOENT" });
+  await writeFile(script, linux);
 
   assert.match((await count(2, key, "bureau")).stdout, /bureau: counted/);
   assert.equal((await stat(computer.at("etc/quoin-count/key"))).mode & 0o077, 0);
@@ -61,7 +69,7 @@ test("a desk printer is counted, and a long document is offered a cheaper printe
     body: { ...couloir, printers: [...couloir.printers] },
   });
   await count(60, key, "bureau");
-  await print();
+  await print("-P", "2-3", "-o", "media=A4", "-o", "print-color-mode=monochrome");
   const [offered] = await pricedJobs(box, 1);
   await until("the offer", async () => {
     const { entries } = await box.client.call("GET /api/v1/users/{login}/timeline", { params: { login: "amelie" }, query: {} });
@@ -73,9 +81,9 @@ test("a desk printer is counted, and a long document is offered a cheaper printe
     once: "accepted-offer",
   });
   const taken = (await printed(box, 2)).find(({ printer: at }) => at === "hall");
-  assert.deepEqual([taken?.impressions, taken?.report?.saved?.cheaper?.amount], [3, money(3000)]);
+  assert.deepEqual([taken?.impressions, taken?.impressionsColor, taken?.report?.saved?.cheaper?.amount], [2, 0, money(2000)]);
   await until("the computer to know", async () => ((await waiting(computer.at("socket"))) === "" ? true : undefined));
-  assert.deepEqual([printer.paper.length, Buffer.concat(inkjet).length], [3, printedHere]);
+  assert.deepEqual([printer.paper.length, Buffer.concat(inkjet).length], [2, printedHere]);
 
   // Without an answer it comes out under the desk, and waits nowhere else.
   await count(2, key, "bureau");

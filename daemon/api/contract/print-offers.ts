@@ -21,6 +21,7 @@ export const printOfferRoutes = routes({
       title: text,
       copies: z.coerce.number().int().min(1).max(mostCopies).default(1),
       sides: z.enum(["one-sided", "two-sided-long-edge", "two-sided-short-edge"]).default("one-sided"),
+      options: z.string().max(4000).default("").describe("options of the job, as CUPS hands them to a backend"),
     }),
     answer: z.object({ job: z.string().exactOptional(), printer: z.string().exactOptional(), saved: moneyOut.exactOptional() }),
     document: ["application/octet-stream"],

@@ -101,7 +101,7 @@ const needed: { readonly [N in CommandName]?: Permission | "none" } = {
   "set-copier": "queues.change",
   "remove-copier": "queues.change",
   "set-reader-profile": "queues.change",
-  "count-prints": "queues.change",
+  "count-prints": "prints.count",
   "add-screen": "queues.change",
   "remove-screen": "queues.change",
   "quote-order": "jobs.change",
@@ -144,12 +144,16 @@ function refusesKey(command: Command, name: string, view: View, { at }: Stamp): 
   const key = apiKeyOf(view, name);
   if (!key || isKeyOver(key, at)) return notAllowed;
   if (key.scopes.includes("administrator")) return undefined;
-  const permission = permissionFor(command);
+  const permission = addsCountedPrinter(command) ? "prints.count" : permissionFor(command);
   if (permission === undefined || !scopesHave(key.scopes, permission, false)) return notAllowed;
   const isOfPeople = permission === "people.change" || permission === "cards.change";
   const roles = isOfPeople && "user" in command ? view.get(keys.user(command.user))?.roles : undefined;
   return (roles ?? []).length > 0 ? notAllowed : undefined;
 }
+
+/** Says whether the command adds the printer that a log names, and replaces none. */
+const addsCountedPrinter = (command: Command): boolean =>
+  command.name === "set-printer" && command.version === 0 && command.uri.startsWith("counted:");
 
 /** Says whether an administrator would lose everything by their own act: there may be no other to give it back. */
 function shutsOut(command: Command, { id }: User): boolean {

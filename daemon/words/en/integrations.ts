@@ -31,6 +31,7 @@ export const integrations = {
   "key.scope.people": "Manage people",
   "key.scope.jobs": "Manage print jobs",
   "key.scope.money": "Manage money",
+  "key.scope.counting": "Count desk printers",
   "key.scope.role": "Role: {role}",
   "key.end": "Ends on",
   "key.end.hint": "Leave empty for no end.",

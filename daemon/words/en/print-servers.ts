@@ -71,7 +71,7 @@ export const printServers = {
   "print-servers.script.undo": "Undoing script",
   "print-servers.script.count.windows": "Script for Windows",
   "print-servers.script.count.linux": "Script for Linux",
-  "print-servers.script.count.hint": "These scripts send the counts automatically. Each begins with how to run it.",
+  "print-servers.script.count.hint": "These scripts send the counts automatically. Each begins with how to run it. They need an API key with the scope “{scope}”.",
   "print-servers.counted": "Printers that stay as they are",
   "print-servers.counted.hint": "Their pages are counted from the print log (event 307 saved as XML, or page_log). Nobody is charged.",
   "print-servers.counted.drop": "Or drop it here: XML or page_log.",

@@ -34,6 +34,7 @@ export const integrations: Translation<typeof english> = {
   "key.scope.people": "Gérer les personnes",
   "key.scope.jobs": "Gérer les impressions",
   "key.scope.money": "Gérer l'argent",
+  "key.scope.counting": "Compter les imprimantes de bureau",
   "key.scope.role": "Rôle : {role}",
   "key.end": "Expire le",
   "key.end.hint": "Laissez vide pour une clé sans fin.",

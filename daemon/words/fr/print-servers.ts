@@ -74,7 +74,7 @@ export const printServers: Translation<typeof english> = {
   "print-servers.script.undo": "Script d'annulation",
   "print-servers.script.count.windows": "Script pour Windows",
   "print-servers.script.count.linux": "Script pour Linux",
-  "print-servers.script.count.hint": "Ces scripts envoient les comptes automatiquement. Chacun commence par son mode d'emploi.",
+  "print-servers.script.count.hint": "Ces scripts envoient les comptes automatiquement. Chacun commence par son mode d'emploi. Il leur faut une clé d'API avec le droit « {scope} ».",
   "print-servers.counted": "Imprimantes laissées comme elles sont",
   "print-servers.counted.hint":
     "Leurs pages sont comptées d'après le journal d'impression (événement 307 en XML, ou page_log). Personne n'est débité.",

@@ -12,8 +12,9 @@ async function keyed(it: ServedBox, scopes: readonly KeyScope[], name = scopes.j
 }
 
 /** Changing routes that each resource opens. What is not here stays shut. */
-const changes: Readonly<Record<"read" | "people" | "jobs" | "money", readonly RouteName[]>> = {
+const changes: Readonly<Record<"read" | "people" | "jobs" | "money" | "counting", readonly RouteName[]>> = {
   read: [],
+  counting: ["POST /api/v1/print-logs", "POST /api/v1/print-offers", "DELETE /api/v1/print-offers/{job}"],
   people: [
     ...(["POST /api/v1/users", "PATCH /api/v1/users/{login}", "DELETE /api/v1/users/{login}"] as const),
     ...(["PUT /api/v1/users/{login}/delegations/{to}", "DELETE /api/v1/users/{login}/delegations/{to}"] as const),

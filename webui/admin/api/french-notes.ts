@@ -23,6 +23,7 @@ export const frenchNotes: Readonly<Record<string, string>> = {
     "produit d'où vient le crédit : chaque personne le reçoit une fois pour chacun",
   "//server/share/{login}; empty: no folders": "//serveur/partage/{login} ; vide : aucun dossier",
   "refuse while documents wait or print there": "refuser tant que des documents y attendent ou s'y impriment",
+  "options of the job, as CUPS hands them to a backend": "options de l'impression, telles que CUPS les passe à un backend",
   "name or address from which it sends": "nom ou adresse d'où il envoie",
   "with which it signs in by FTP": "avec lequel il se connecte par FTP",
   "Titles of printed documents": "titres des documents imprimés",

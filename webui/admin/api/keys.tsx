@@ -18,7 +18,7 @@ import { PageHead } from "../page-head.tsx";
 import { Section } from "../section.tsx";
 
 type Scope = ApiKeyView["scopes"][number];
-const resources = ["read", "people", "jobs", "money"] as const;
+const resources = ["read", "people", "jobs", "money", "counting"] as const;
 const roles = ["administrator", "operator", "cashier", "technician", "auditor"] as const;
 
 const scopeName = ({ say }: Pick<Words, "say">, scope: Scope): string => {

@@ -33,7 +33,7 @@ export function CountedPrints() {
             : say("print-servers.counted.done", { n: data.counted, found: data.found, pages: data.impressions })}
         </Text>
       )}
-      <Text>{say("print-servers.script.count.hint")}</Text>
+      <Text>{say("print-servers.script.count.hint", { scope: say("key.scope.counting") })}</Text>
       <Group>
         {(["windows", "linux"] as const).map((system) => (
           <Button
