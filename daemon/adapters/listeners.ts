@@ -381,6 +381,7 @@ function importsOf(parts: ListenersParts): Pick<Deps, "importer" | "accountImpor
   const sources = new SourceRuns({
     ...{ accounting, secrets, pins, box, clock, log: parts.log.child("sources"), folder: join(data, "lists") },
     mayRead: parts.role !== "observer",
+    isBooked: ledger.isBooked,
     zone: zoneOf(config),
     language: () => config.language,
   });

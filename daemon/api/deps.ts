@@ -102,7 +102,7 @@ export interface Deps {
   readonly accountImporter: Pick<AccountImporter, "preview" | "run">;
   /** PINs out of lists that are still to be set. */
   readonly pins: Pick<ListPins, "waiting">;
-  readonly sources: Pick<SourceRuns, "run" | "preview" | "try" | "keepFile" | "progress" | "problems">;
+  readonly sources: Pick<SourceRuns, "run" | "preview" | "try" | "keepFile" | "dueCredits" | "progress" | "problems">;
   readonly present: Pick<SignedInPeople, "seen" | "left">;
   readonly deletions: Pick<Deletions, "begin" | "has" | "canUndo" | "undo">;
   readonly privacy: Pick<Privacy, "clearRows" | "applySoon" | "erase" | "fileOf">;

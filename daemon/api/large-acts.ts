@@ -4,9 +4,13 @@ import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { isLooser, isOverLimit, type LargeAct } from "../domain/approval.ts";
 import { defined } from "../domain/defined.ts";
+import { type GrantPlan, planFor, yearlyAmount } from "../domain/grant-plan.ts";
+import type { SourceName, UserId } from "../domain/ids.ts";
 import { type Money, money } from "../domain/money.ts";
+import { plain } from "../domain/plain.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
 import { listBytes, readSheetApart } from "../people/import/sheet-reader.ts";
+import { type ListOptions, listOptions } from "../people/sources/list-options.ts";
 import { cardsOf } from "../people/vouchers.ts";
 import { makeDirectory, replaceFile, syncDirectory } from "../runtime/files.ts";
 import { uuidv7 } from "../runtime/random.ts";
@@ -27,15 +31,58 @@ const creditOf = ({ accounting }: Deps, login: string, amount: Money): Size => (
   ...defined({ user: accounting.ask({ name: "user-by-login", login })?.id }),
 });
 
+/** A regular grant for a group, by what it gives in a year. One that gives no more than before is never held back. */
+function raising({ accounting }: Deps, group: string, plan: Pick<GrantPlan, "amount" | "span">): Size | undefined {
+  if (yearlyAmount(plan) <= yearlyAmount(planFor(accounting.ask({ name: "grant-plans" }), [group]))) return undefined;
+  const named = accounting.ask({ name: "units", kind: "group" }).filter(({ unit }) => plain(unit.name) === plain(group));
+  const people = named.reduce((sum, { members }) => sum + members, 0);
+  // A group without members is filled later, perhaps one by one.
+  return { kind: "grant", people, amount: money(yearlyAmount(plan) * Math.max(1, people)) };
+}
+
+/** People who join groups, by how much more their regular grants give in a year. */
+function joining({ accounting }: Deps, users: readonly string[], groups: readonly string[]): Size | undefined {
+  const plans = accounting.ask({ name: "grant-plans" });
+  const after = yearlyAmount(planFor(plans, groups));
+  const raises = users
+    .map((id) => after - yearlyAmount(planFor(plans, accounting.ask({ name: "user", id: id as UserId })?.groups)))
+    .filter((raise) => raise > 0);
+  return raises.length === 0 ? undefined : { kind: "grant", people: raises.length, amount: sumOf(raises) };
+}
+
+/** Credit in the list of a source. A list that gives nothing new, as each night, is never held back. */
+async function listedCredit(
+  { sources }: Deps,
+  source: SourceName,
+  options: ListOptions,
+  document?: AsyncIterable<Uint8Array>,
+): Promise<Size | undefined> {
+  const due = await sources.dueCredits(source, options, document);
+  return due.length === 0 ? undefined : { kind: "import", people: due.length, amount: sumOf(due) };
+}
+
+const sumOf = (amounts: readonly number[]): Money => money(amounts.reduce((sum, amount) => sum + amount, 0));
+
 /** Routes that can be large acts, and how large a request is. undefined: never held back. */
 const measures: Measures = {
   "POST /api/v1/users/{login}/top-ups": (deps, { params, body }) => creditOf(deps, params.login, body.amount),
   "POST /api/v1/users/{login}/adjustments": (deps, { params, body }) => creditOf(deps, params.login, body.amount),
   "POST /api/v1/users/{login}/grants": (deps, { params, body }) => creditOf(deps, params.login, body.amount),
-  "POST /api/v1/users/acts": (_, { body: { what, users } }) => {
+  "POST /api/v1/users/acts": (deps, { body: { what, users } }) => {
     if ("amount" in what) return credit(what.amount, users.length);
+    if (what.act === "groups") return joining(deps, users, what.groups);
+    if (what.act === "join" && what.kind === "group") return joining(deps, users, [what.unit]);
+    if (what.act === "limit" && !what.limited) return { kind: "unlimited", people: users.length };
     return what.act === "close" ? { kind: "close", people: users.length } : undefined;
   },
+  "PUT /api/v1/grants/{group}": (deps, { params, body }) => raising(deps, params.group, body),
+  "POST /api/v1/guests": (_, { body }) => (body.credit === undefined ? undefined : credit(body.credit)),
+  "POST /api/v1/sources/{source}/file": (deps, { params: { source }, document }) => {
+    const options = listOptions.safeParse(deps.accounting.ask({ name: "source", source })?.options).data;
+    return listedCredit(deps, source, options ?? { file: source }, document);
+  },
+  // Other columns, or another file, may make credit of a list that is there already.
+  "PUT /api/v1/sources/{source}": (deps, { params, body }) => body.list && listedCredit(deps, params.source, body.list),
   "POST /api/v1/vouchers": (_, { body }) => credit(money(body.amount * body.count)),
   "POST /api/v1/vouchers/file": async ({ clock }, { document, language }) => {
     const rows = await readSheetApart(document, clock);

@@ -8,7 +8,7 @@ export interface ApprovalRule {
   readonly people?: number;
 }
 
-export const largeActs = ["credit", "close", "import", "school-year", "rule"] as const;
+export const largeActs = ["credit", "close", "import", "school-year", "rule", "grant", "unlimited"] as const;
 export type LargeActKind = (typeof largeActs)[number];
 
 export type LargeActState = "waiting" | "approved" | "refused" | "done" | "failed";

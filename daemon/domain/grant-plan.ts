@@ -25,6 +25,10 @@ export function planFor(plans: GrantPlans | undefined, groups: readonly string[]
   return theirs.toSorted((a, b) => b.amount / daysIn[b.span] - a.amount / daysIn[a.span])[0];
 }
 
+/** Most that a plan gives one person in a year; 0 without a plan. */
+export const yearlyAmount = (plan: Pick<GrantPlan, "amount" | "span"> | undefined): number =>
+  plan ? plan.amount * Math.floor(daysIn.year / daysIn[plan.span]) : 0;
+
 /** Day of the next regular grant: today where one is due. */
 export const nextGrantDay = ({ nextGrant }: Pick<Account, "nextGrant">, { zone }: GrantPlan, today: number): string => {
   const date = dateAt(today, zone);

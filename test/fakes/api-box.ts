@@ -298,7 +298,7 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
     accountImporter: new AccountImporter({ accounting, clock, random: systemRandom, records: importRecords, zone: "UTC" }),
     pins: { waiting: 0 },
     sources: new SourceRuns({
-      ...{ accounting, pins: noPins, language: () => "en" },
+      ...{ accounting, pins: noPins, language: () => "en", isBooked: ledger.isBooked },
       secrets: { ...numbers, unseal: (text) => text },
       ...{ box, clock, log: createLog({ level: "error" }), zone: "UTC", mayRead: true },
       folder: join(tmpdir(), `quoin-lists-${process.pid}`),

@@ -24,12 +24,18 @@ interface ListParts {
 /** People that are handed on at once. */
 const atOnce = 500;
 
-/** Yields the checked people of a list's file, a page at a time. Returns the file's marker, and the problem if it is unusable. */
-export async function* readList({ options, folder, clock }: ListParts): AsyncGenerator<ReadPage, ReadEnd> {
+/**
+ * Yields the checked people of a list's file, or of `document` in its place, a page at a time. Returns the file's marker, and the problem if
+ * it is unusable.
+ */
+export async function* readList(
+  { options, folder, clock }: ListParts,
+  document?: AsyncIterable<Uint8Array>,
+): AsyncGenerator<ReadPage, ReadEnd> {
   const path = join(folder, options.file);
-  const marker = await fileMarker(folder, options.file);
+  const marker = document ? "" : await fileMarker(folder, options.file);
   if (marker === undefined) return { problem: "file-missing", detail: path };
-  const rows = await readSheetApart(createReadStream(path), clock);
+  const rows = await readSheetApart(document ?? createReadStream(path), clock);
   if (typeof rows === "string") return { problem: `list-${rows}`, marker };
   const list = listOf(
     rows,

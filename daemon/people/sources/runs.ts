@@ -18,7 +18,7 @@ import type { ListPins } from "../list-pins.ts";
 import type { Secrets } from "../secrets.ts";
 import { type DirectoryOptions, directoryOptions } from "./directory-options.ts";
 import type { ReadEnd, ReadPage, TriedDirectory } from "./directory-reader.ts";
-import { listOptions } from "./list-options.ts";
+import { type ListOptions, listOptions } from "./list-options.ts";
 import { fileMarker, keepList, readList } from "./list-reader.ts";
 import { userIdOf } from "./person-id.ts";
 import { type ChangedPerson, Comparison, isTooMany, type KnownPerson, withoutStandIns } from "./run-plan.ts";
@@ -31,6 +31,8 @@ export interface SourceRunsDeps {
   readonly accounting: Pick<Accounting, "ask" | "propose">;
   readonly secrets: Pick<Secrets, "cardIndex" | "codeIndex" | "unseal">;
   readonly pins: Pick<ListPins, "add">;
+  /** Says whether the ledger holds a row of this command. */
+  readonly isBooked: (id: CommandId) => boolean;
   /** Language of the site: of reasons on statements, and of names for codes. */
   readonly language: () => Language;
   readonly box: BoxId;
@@ -77,6 +79,8 @@ const lookedAtAtOnce = 1_000;
 const lookEveryMs = 60_000;
 /** Problems that are kept of a run. */
 const mostProblems = 1_000;
+
+const creditId = (source: SourceName, user: UserId): CommandId => `opening.source.${source}.${user}` as CommandId;
 
 export class SourceRuns {
   readonly #deps: SourceRunsDeps;
@@ -141,6 +145,19 @@ export class SourceRuns {
   async try(options: DirectoryOptions, password: string | undefined): Promise<TriedDirectory | SourceProblem> {
     const { tryDirectory } = await directories();
     return tryDirectory({ options, password, clock: this.#deps.clock });
+  }
+
+  /** Amounts that a list would give to people who had none from this source yet. `document`: in the place of its file. Changes nothing. */
+  async dueCredits(source: SourceName, options: ListOptions, document?: AsyncIterable<Uint8Array>): Promise<readonly Money[]> {
+    const { clock, folder, isBooked } = this.#deps;
+    const { known } = await this.#knownFrom(source);
+    const due: Money[] = [];
+    for await (const page of readList({ options, folder, clock }, document))
+      for (const { person } of page) {
+        const [amount, user] = [listedAmount(person?.credit ?? ""), known.get(person?.id ?? "")?.user];
+        if (amount !== undefined && amount > 0 && !(user && isBooked(creditId(source, user)))) due.push(amount);
+      }
+    return due;
   }
 
   /** Keeps the file of a list in the folder of lists. */
@@ -324,7 +341,7 @@ export class SourceRuns {
   /** One row of the ledger for each source and person: under the same id another amount is refused. */
   async #giveCredit({ by, source }: RunAct, user: UserId, amount: Money | undefined): Promise<void> {
     const { accounting, language } = this.#deps;
-    const id = `opening.source.${source}.${user}` as CommandId;
+    const id = creditId(source, user);
     if (amount) await accounting.propose({ name: "adjust", by, id, user, amount, reason: say(language(), "import.opening.list") });
   }
 

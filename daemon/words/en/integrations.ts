@@ -90,6 +90,8 @@ export const integrations = {
   "approval.save": "Save the limits",
   "approval.none": "Nothing to approve.",
   "approval.kind.credit": "Give money",
+  "approval.kind.grant": "Give credit regularly (sum for a year)",
+  "approval.kind.unlimited": "Allow printing without credit",
   "approval.kind.close": "Close accounts",
   "approval.kind.import": "Import a list",
   "approval.kind.school-year": "Start a school year",

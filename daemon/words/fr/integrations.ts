@@ -93,6 +93,8 @@ export const integrations: Translation<typeof english> = {
   "approval.save": "Enregistrer les limites",
   "approval.none": "Rien à approuver.",
   "approval.kind.credit": "Donner de l'argent",
+  "approval.kind.grant": "Donner du crédit régulièrement (total sur un an)",
+  "approval.kind.unlimited": "Permettre d'imprimer sans crédit",
   "approval.kind.close": "Fermer des comptes",
   "approval.kind.import": "Importer une liste",
   "approval.kind.school-year": "Faire la rentrée",

@@ -5,6 +5,8 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { carryOutDue } from "../../../daemon/api/carry-out.ts";
 import { approvalMs } from "../../../daemon/domain/approval.ts";
+import type { UserId } from "../../../daemon/domain/ids.ts";
+import { until } from "../../e2e/box-process.ts";
 import { ask, browser, furnished, type ServedBox } from "./asking.ts";
 
 async function ruled() {
@@ -130,4 +132,84 @@ test("a list that waits is sealed, stays while others are carried out, and is ne
   for (let i = 0; i < 3; i++) await carryOutDue({ ...deps, importer });
   assert.equal(runs, 1);
   assert.equal((await acts())[0].state, "failed");
+});
+
+/** Three pupils: one more than the rule lets pass. */
+function pupilsOf({ box }: ServedBox, groups: readonly string[] = []): readonly string[] {
+  return ["bob", "eve", "zoe"].map((login) => {
+    const user = `u-${login}` as UserId;
+    box.world.must({ name: "add-user", by: { kind: "operator", name: "test" }, user, login, displayName: login, limited: true, groups });
+    return user;
+  });
+}
+
+const actOn = (users: readonly string[], what: object, key: string) => ({ body: { users, what }, headers: { "idempotency-key": `many-${key}-1` } });
+const sizeOf = ({ kind, people, amount }: { kind: string; people: number; amount?: number }) => [kind, people, amount];
+
+test("credit for many people waits, and each is given it once; so does lifting their limits", async () => {
+  const { it, boss, other, acts, judge } = await ruled();
+  await using _it = it;
+  const users = pupilsOf(it);
+  const balances = () => users.map((user) => it.box.deps.accounting.ask({ name: "purse", user: user as UserId })?.balance ?? 0);
+  const gift = actOn(users, { act: "top-up", amount: 10_000, reason: "gift" }, "gift");
+  assert.equal((await ask(boss, "POST", "/api/v1/users/acts", gift)).json.code, "approval-needed");
+  assert.deepEqual((await acts()).map(sizeOf), [["credit", 3, 30_000]]);
+  assert.deepEqual(balances(), [0, 0, 0]);
+  await judge(other, true);
+  await carryOutDue(it.box.deps);
+  assert.equal((await ask(boss, "POST", "/api/v1/users/acts", gift)).status, 200);
+  assert.deepEqual(balances(), [10_000, 10_000, 10_000]);
+  const limit = (limited: boolean) => ask(boss, "POST", "/api/v1/users/acts", actOn(users, { act: "limit", limited }, `limit-${limited}`));
+  assert.deepEqual([(await limit(false)).json.code, (await limit(true)).status], ["approval-needed", 200]);
+});
+
+test("a regular grant for a group waits with its sum for a year; a smaller one holds at once", async () => {
+  const { it, boss, other, acts, judge } = await ruled();
+  await using _it = it;
+  pupilsOf(it, ["Élèves"]);
+  const plan = (amount: number, span = "month") => ask(boss, "PUT", "/api/v1/grants/eleves", { body: { amount, span } });
+  const plans = async () => (await ask(boss, "GET", "/api/v1/grants")).json.plans.map(({ amount }: { amount: number }) => amount);
+  assert.equal((await plan(20_000)).json.code, "approval-needed");
+  assert.deepEqual([(await acts()).map(sizeOf), await plans()], [[["grant", 3, 720_000]], []]);
+  await judge(other, true);
+  await carryOutDue(it.box.deps);
+  assert.deepEqual(await plans(), [20_000]);
+  assert.equal((await plan(10_000)).status, 200);
+  assert.equal((await plan(10_000, "day")).json.code, "approval-needed");
+});
+
+test("many people do not join a group with a grant, and no guest is given a large sum, without approval", async () => {
+  const { it, boss, acts } = await ruled();
+  await using _it = it;
+  const users = pupilsOf(it);
+  assert.equal((await ask(boss, "PUT", "/api/v1/grants/club", { body: { amount: 10_000, span: "month" } })).status, 200);
+  const act = async (what: object, key: string) => (await ask(boss, "POST", "/api/v1/users/acts", actOn(users, what, key))).json.code;
+  assert.equal(await act({ act: "join", kind: "group", unit: "Club" }, "join"), "approval-needed");
+  assert.deepEqual((await acts()).map(sizeOf), [["grant", 3, 360_000]]);
+  assert.equal(await act({ act: "groups", groups: ["club"] }, "groups"), "approval-needed");
+  assert.equal(await act({ act: "join", kind: "group", unit: "choir" }, "choir"), undefined);
+  const guest = { endsAt: it.box.world.now + approvalMs, credit: 2_000_000 };
+  assert.equal((await ask(boss, "POST", "/api/v1/guests", { body: guest })).json.code, "approval-needed");
+});
+
+test("credit in a list that comes each night waits once", async () => {
+  const { it, boss, other, acts, judge } = await ruled();
+  await using _it = it;
+  const send = async (head: string) => {
+    const list = { raw: `login;${head}\nbob;5\neve;5\nzoe;5`, headers: { "content-type": "application/octet-stream" } };
+    return (await ask(boss, "POST", "/api/v1/sources/paying/file", list)).json.code;
+  };
+  const ended = () => until("the run", async () => (await ask(boss, "GET", "/api/v1/sources/paying")).json.source.run?.endedAt);
+  assert.equal(await send("comment"), undefined);
+  await ended();
+  assert.equal(await send("credit"), "approval-needed");
+  assert.deepEqual((await acts()).map(sizeOf), [["import", 3, 150_000]]);
+  await judge(other, true);
+  const list = { file: "paying", columns: ["login", "credit"] };
+  assert.equal((await ask(boss, "PUT", "/api/v1/sources/paying", { body: { list } })).json.code, "approval-needed");
+  await carryOutDue(it.box.deps);
+  await ended();
+  assert.equal((await ask(boss, "GET", "/api/v1/users/zoe")).json.balance, 50_000);
+  assert.equal(await send("credit"), undefined);
+  await ended();
 });

@@ -40,7 +40,7 @@ test("twelve directories fill one box, with a paul in two of them; one that answ
   const log = createLog({ level: "error", sink: { write: () => undefined } });
   const runs = new SourceRuns({
     ...{ accounting, clock, log, folder: join(data, "lists"), box: "box" as BoxId, zone: "UTC", mayRead: true },
-    ...{ language: () => "en" as const, pins: { add: () => undefined } },
+    ...{ language: () => "en" as const, pins: { add: () => undefined }, isBooked: () => false },
     secrets: { cardIndex: index, codeIndex: index, unseal: (text) => text },
   });
   t.after(async () => {
