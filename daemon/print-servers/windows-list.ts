@@ -71,8 +71,8 @@ function addressOf(row: Row, port: Row): Pick<WindowsQueue, "uri" | "why"> {
   if (!/^[\w.-]+$|^[\da-f:]+$/i.test(host)) return { why: "server" };
   const at = host.includes(":") ? `[${host}]` : host;
   const [queue, number] = [of("lprqueuename") || of("lprqueue"), Number(of("portnumber"))];
-  if (/^(?:2|lpr)$/i.test(of("protocol")) && /^[\w.~-]+$/.test(queue)) return { uri: `lpd://${at}/${queue}` };
   const takes = /pcl ?(?:6|xl)/i.test(driver) ? "?takes=PCLXL" : /pcl/i.test(driver) ? "?takes=PCL" : "";
+  if (/^(?:2|lpr)$/i.test(of("protocol"))) return /^[\w.~-]+$/.test(queue) ? { uri: `lpd://${at}/${queue}${takes}` } : { why: "server" };
   const isOther = number > 0 && number < 65_536 && number !== 9100 && number !== 515;
   return { uri: `socket://${at}${isOther ? `:${number}` : ""}${takes}` };
 }

@@ -54,6 +54,15 @@ test("one table with the addresses, and JSON with both lists", async () => {
   assert.deepEqual((await queuesIn(utf16(JSON.stringify(json)))).map(short), ["Hall: socket://[fe80::1]:9101?takes=PCL"]);
 });
 
+test("an LPR port keeps its queue and its driver's language, and never becomes a raw one", () => {
+  const port = { drivername: "Ricoh PCL6", portname: "p", printerhostaddress: "10.0.0.7", protocol: "LPR" };
+  const queues = windowsQueues([
+    { ...port, name: "Hall", lprqueuename: "lp" },
+    { ...port, name: "Odd", lprqueuename: "a b" },
+  ]);
+  assert.deepEqual(queues.map(short), ["Hall: lpd://10.0.0.7/lp?takes=PCLXL", "Odd: server"]);
+});
+
 test("a list of something else has no queues", async () => {
   assert.deepEqual(await queuesIn(Buffer.from("Nom;Classe\nAmélie;2 A\n")), []);
   assert.equal(rowsOfJson("{"), undefined);

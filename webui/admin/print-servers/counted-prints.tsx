@@ -3,6 +3,7 @@ import { Button, Group, Stack, Text } from "@mantine/core";
 import { IconDownload } from "@tabler/icons-react";
 import { useAct } from "../../shared/act.ts";
 import { ask } from "../../shared/api.ts";
+import { Copied } from "../../shared/copied.tsx";
 import { save } from "../../shared/download.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -14,6 +15,10 @@ interface LogAnswer {
   readonly impressions: number;
 }
 
+/** Debian leaves this setting empty, which turns the log off. */
+const pageLogFormat = "PageLogFormat %p %u %j %T %P %C %{job-billing} %{job-originating-host-name} %{job-name} %{media} %{sides}";
+
+/** Upload of a log, and the scripts that send theirs. */
 export function CountedPrints() {
   const { say } = useWords();
   const { mutate, data, error } = useAct(async (log: Blob) => (await sendList("/api/v1/print-logs", log, {})) as LogAnswer);
@@ -33,6 +38,7 @@ export function CountedPrints() {
             : say("print-servers.counted.done", { n: data.counted, found: data.found, pages: data.impressions })}
         </Text>
       )}
+      <Copied label={say("print-servers.counted.format")} value={pageLogFormat} />
       <Text>{say("print-servers.script.count.hint", { scope: say("key.scope.counting") })}</Text>
       <Group>
         {(["windows", "linux"] as const).map((system) => (

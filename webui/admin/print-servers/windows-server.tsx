@@ -1,5 +1,5 @@
 // Queues of a Windows print server: read from its list, set up here, and redirected by a script that runs there.
-import { Alert, Anchor, Button, Group, NativeSelect, Stack, Text } from "@mantine/core";
+import { Alert, Anchor, Button, Group, List, NativeSelect, Stack, Text, TextInput } from "@mantine/core";
 import { IconDownload } from "@tabler/icons-react";
 import { useMutation } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
@@ -21,9 +21,12 @@ interface Preview {
   readonly lpdPort?: number;
 }
 
-/** The address of a printer stands with its port: one list with both. */
-const listing =
-  "Get-Printer | Select-Object Name,DriverName,PortName,Location,@{n='PrinterHostAddress';e={(Get-PrinterPort -Name $_.PortName).PrinterHostAddress}} | Export-Csv printers.csv -Encoding UTF8";
+/** Two tables in one file: only its port has a printer's address, protocol and number. */
+const listing = [
+  "@(Get-Printer | Select-Object Name,DriverName,PortName,Location | ConvertTo-Csv) +",
+  "@(Get-PrinterPort | Select-Object Name,PrinterHostAddress,Protocol,PortNumber,LprQueueName | ConvertTo-Csv) |",
+  "Set-Content printers.csv -Encoding UTF8",
+].join(" ");
 
 export function WindowsServer() {
   const { say } = useWords();
@@ -52,9 +55,12 @@ function Choice({ preview: { queues, lpdPort } }: { readonly preview: Preview })
     () => new Set(queues.flatMap(({ name, uri }) => (uri === undefined ? [] : [name]))),
   );
   const [mode, setMode] = useState<QueueView["mode"]>("tracked");
+  const [server, setServer] = useState("");
+  const trustedComputers = server.split(/[\s,;]+/).filter((address) => address !== "");
+  const isServerFit = trustedComputers.every(isIpAddress);
   const columns = useMemo(() => columnsIn(words), [words]);
   const chosen = queues.filter(({ name, uri }) => uri !== undefined && selected.has(name));
-  const { mutate, data: scripts, error, isPending } = useAct(() => setUp(chosen, mode));
+  const { mutate, data: scripts, error, isPending } = useAct(() => setUp(chosen, { mode, trustedComputers }));
   return (
     <>
       <DataTable
@@ -73,7 +79,16 @@ function Choice({ preview: { queues, lpdPort } }: { readonly preview: Preview })
           </Anchor>
         </Alert>
       )}
-      <Text>{say("print-servers.windows.sender")}</Text>
+      <Senders />
+      <TextInput
+        maw={480}
+        label={say("print-servers.windows.address")}
+        description={say("print-servers.windows.address.hint")}
+        placeholder="10.0.0.4"
+        value={server}
+        onChange={(event) => setServer(event.currentTarget.value)}
+        error={isServerFit ? undefined : say("print-servers.windows.address.bad")}
+      />
       <Group align="flex-end">
         <NativeSelect
           label={say("admin.queue.mode")}
@@ -82,13 +97,32 @@ function Choice({ preview: { queues, lpdPort } }: { readonly preview: Preview })
           data={modes.map((value) => ({ value, label: say(`mode.${value}`) }))}
           onChange={(event) => setMode(modes.find((each) => each === event.currentTarget.value) ?? mode)}
         />
-        <Button disabled={chosen.length === 0 || lpdPort === undefined} loading={isPending} onClick={() => mutate()}>
+        <Button disabled={chosen.length === 0 || lpdPort === undefined || !isServerFit} loading={isPending} onClick={() => mutate()}>
           {say("print-servers.windows.go", { n: chosen.length })}
         </Button>
       </Group>
       <ProblemNotice error={error} />
       {scripts && <Scripts {...scripts} />}
     </>
+  );
+}
+
+const isIpAddress = (text: string): boolean =>
+  /^[\da-f:.]+$/i.test(text) &&
+  (text.includes(":") ? URL.canParse(`http://[${text}]`) : URL.canParse(`http://[::ffff:${text}]`) && text.includes("."));
+
+/** What each kind of port tells of who printed. */
+function Senders() {
+  const { say } = useWords();
+  return (
+    <div>
+      <Text>{say("print-servers.windows.sender")}</Text>
+      <List withPadding>
+        {(["lpr", "ipp", "raw"] as const).map((port) => (
+          <List.Item key={port}>{say(`print-servers.windows.sender.${port}`)}</List.Item>
+        ))}
+      </List>
+    </div>
   );
 }
 
@@ -112,24 +146,26 @@ function Scripts({ redirect, undo }: { readonly redirect: string; readonly undo:
   );
 }
 
+type QueueSettings = Pick<QueueView, "mode" | "trustedComputers">;
+
 /** Printers that do not answer are each waited for. */
 const atOnce = 8;
 
 /** Adds a printer and its queue for each, and answers the scripts for the server. */
-async function setUp(queues: readonly WindowsQueueView[], mode: QueueView["mode"]) {
+async function setUp(queues: readonly WindowsQueueView[], settings: QueueSettings) {
   const next = queues.values();
   const work = async (): Promise<void> => {
-    for (const queue of next) await addQueue(queue, mode);
+    for (const queue of next) await addQueue(queue, settings);
   };
   await Promise.all(Array.from({ length: atOnce }, work));
   const printers = queues.map(({ name, port, suggested }) => ({ name, port, queue: suggested }));
   return ask("POST /api/v1/print-servers/windows/scripts", { body: { host: location.hostname, printers } });
 }
 
-async function addQueue({ name, uri = "", location: comment, suggested, added }: WindowsQueueView, mode: QueueView["mode"]): Promise<void> {
+async function addQueue({ name, uri = "", location: comment, suggested, added }: WindowsQueueView, settings: QueueSettings): Promise<void> {
   const title = name.slice(0, 64);
   if (added === undefined) await ask("PUT /api/v1/printers/{printer}", { params: { printer: suggested }, body: { uri, title, comment } });
-  await ask("PUT /api/v1/queues/{queue}", { params: { queue: suggested }, body: { mode, printers: [added ?? suggested], title } });
+  await ask("PUT /api/v1/queues/{queue}", { params: { queue: suggested }, body: { ...settings, printers: [added ?? suggested], title } });
 }
 
 const columnsIn = ({ say }: Words): Column<WindowsQueueView>[] => [

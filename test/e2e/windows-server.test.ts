@@ -1,0 +1,96 @@
+// Tests the console's way from the list of a Windows print server to a charged page, and the log of its other printers. The LPR client of
+// CUPS stands in for the server.
+import assert from "node:assert/strict";
+import { execFile } from "node:child_process";
+import { once } from "node:events";
+import { writeFile } from "node:fs/promises";
+import { type AddressInfo, createServer } from "node:net";
+import { join } from "node:path";
+import { test } from "node:test";
+import { promisify } from "node:util";
+import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { freePort } from "../fakes/free-port.ts";
+import { needs } from "../setup/tools.ts";
+import { hallConfig } from "./box-process.ts";
+import { savedText, browserTestMs as timeout } from "./browser.ts";
+import { consoleAt } from "./console.ts";
+import { ownHall, printed } from "./hall.ts";
+
+type Listed = readonly Readonly<Record<string, string | number>>[];
+
+/** The file that the page's command writes: of each list only the columns that it selects. */
+const exported = (command: string, lists: Readonly<Record<string, Listed>>): string =>
+  [...command.matchAll(/(Get-\w+) \| Select-Object (\S+)/g)]
+    .flatMap(([, list = "", selected = ""]) => {
+      const columns = selected.split(",");
+      const rows = [columns, ...(lists[list] ?? []).map((row) => columns.map((column) => row[column] ?? ""))];
+      return ["#TYPE Selected.CimInstance", ...rows.map((cells) => cells.map((cell) => `"${cell}"`).join(","))];
+    })
+    .join("\r\n");
+
+const event307 = (at: number): string =>
+  `<Events><Event><System><EventID>307</EventID><TimeCreated SystemTime='${new Date(at).toISOString()}'/><Computer>SRV</Computer></System>` +
+  "<UserData><Param1>7</Param1><Param2>Lettre</Param2><Param3>LYCEE\\amelie</Param3><Param5>Bureau</Param5><Param6>USB001</Param6>" +
+  "<Param8>14</Param8></UserData></Event></Events>";
+
+test("queues of a Windows server are set up in the console and charge their senders; its log counts the others", {
+  skip: needs("chromium-headless-shell") || needs("cupsd"),
+  timeout,
+}, async (t) => {
+  const paper: Buffer[] = [];
+  const sink = createServer((socket) => void socket.on("data", (part) => paper.push(part)).on("error", () => undefined));
+  await once(sink.listen(0, "127.0.0.1"), "listening");
+  t.after(() => void sink.close());
+  const [{ port }, lpd] = [sink.address() as AddressInfo, await freePort()];
+  const { box } = await ownHall(t, { box: { config: `${hallConfig}printers:\n  ports: [${port}]\nlisten:\n  lpd: 127.0.0.1:${lpd}\n` } });
+  const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/queues/servers");
+  const bring = (name: string, text: string) =>
+    page.locator("input[type=file]").first().setInputFiles({ name, mimeType: "text/plain", buffer: Buffer.from(`\ufeff${text}`) });
+  const saved = async (name: string): Promise<string> =>
+    savedText((await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name }).click()]))[0]);
+
+  const list = exported(await page.getByLabel("Commande PowerShell").inputValue(), {
+    "Get-Printer": [
+      { Name: "Salle des profs", DriverName: "Generic", PortName: "profs" },
+      { Name: "Compta", DriverName: "Generic", PortName: "compta" },
+      { Name: "Bureau", DriverName: "HP DeskJet", PortName: "USB001" },
+    ],
+    "Get-PrinterPort": [
+      { Name: "profs", PrinterHostAddress: "127.0.0.1", Protocol: "RAW", PortNumber: port },
+      { Name: "compta", PrinterHostAddress: "compta.invalid", Protocol: "LPR", PortNumber: 515, LprQueueName: "PASS" },
+      { Name: "USB001" },
+    ],
+  });
+  await bring("printers.csv", list);
+  for (const text of [`socket://127.0.0.1:${port}`, "lpd://compta.invalid/PASS", "Comptée seulement", /^LPR, /, /^IPP\s:/, /^Brut /])
+    await page.getByText(text).waitFor();
+  await page.getByRole("checkbox", { name: "Compta" }).uncheck();
+  await page.getByRole("combobox").last().selectOption("direct");
+  const [address, setUp] = [page.getByLabel("Adresse IP du serveur"), page.getByRole("button", { name: "Préparer 1 file" })];
+  await address.fill("10.0.0.400");
+  await page.getByText("Saisissez une adresse IP").waitFor();
+  assert.ok(await setUp.isDisabled());
+  await address.fill("127.0.0.1");
+  await setUp.click();
+  const [, queue, number] = /Queue = '([^']+)'.*PortNumber = \[uint32\](\d+)/s.exec(await saved("Script de redirection")) ?? [];
+  assert.match(await saved("Script d'annulation"), /Name = 'Salle des profs'; Port = 'profs'/);
+
+  const document = join(box.data, "essay.pdf");
+  await writeFile(document, testDocument("Essay"));
+  const env = { ...process.env, DEVICE_URI: `lpd://127.0.0.1:${number}/${queue}?reserve=none` };
+  await promisify(execFile)("/usr/lib/cups/backend/lpd", ["12", "amelie", "Essay", "1", "", document], { env });
+  const [row] = await printed(box);
+  assert.deepEqual([row?.login, row?.strength, row?.impressions, row?.charged], ["amelie", "bound", 3, 3000]);
+  assert.match(Buffer.concat(paper).toString("latin1"), /%PDF/);
+
+  await bring("prints.xml", event307(Date.now() - 60_000));
+  await page.getByText("14 pages comptées").waitFor();
+  const counted = (await printed(box, 2)).find(({ title }) => title === "Lettre");
+  assert.deepEqual([counted?.login, counted?.impressions, counted?.charged, counted?.verified], ["amelie", 14, 0, false]);
+  assert.ok((await saved("Script pour Windows")).includes(`$Box = '${new URL(box.ready.http).origin}'`));
+
+  await accessible();
+  await picture("windows-server", true);
+  await page.setViewportSize({ width: 390, height: 844 });
+  await picture("windows-server-phone", true);
+});
