@@ -69,10 +69,7 @@ interface OfferedPrint {
 }
 
 /** Difference of the prices; undefined where the document cannot be printed there. */
-async function savedAt(
-  { accounting, clock, box }: Deps,
-  { sent, desk, other, user, ticket }: OfferedPrint,
-): Promise<Money | undefined> {
+async function savedAt({ accounting, clock, box }: Deps, { sent, desk, other, user, ticket }: OfferedPrint): Promise<Money | undefined> {
   const document = await described({ accounting, clock }, sent.id);
   if (!document?.facts) return undefined;
   // By the box: the key of a print server changes no jobs.

@@ -1,6 +1,7 @@
 // Commands `print-server`: queues of the CUPS server on this machine print through a box, and as before again.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
+import { defined } from "../domain/defined.ts";
 import { type CupsQueue, cupsQueues } from "../print-servers/cups-queues.ts";
 import { type CupsCall, CupsRefused, cupsAt } from "../print-servers/cups-socket.ts";
 import { addressOfDevice } from "../print-servers/device-address.ts";
@@ -71,6 +72,7 @@ const serverVerbs = (server: ReturnType<typeof withPlaces>, run: RunCommand, lan
         chosen(y, language)
           .option("mode", { choices: modes, default: "tracked" as Mode, describe: say(language, "cli.option.print-server.mode") })
           .option("trust", { type: "boolean", default: false, describe: say(language, "cli.option.print-server.trust") })
+          .option("driverless", { type: "boolean", default: false, describe: say(language, "cli.option.print-server.driverless") })
           .option("prefix", {
             type: "string",
             requiresArg: true,
@@ -161,7 +163,11 @@ async function boxQueues(context: Context, { mode, trust }: { readonly mode: Mod
   };
   let own: Promise<string | undefined> | undefined;
   return {
-    printers,
+    printers: printers.map(({ name, uri, askedAt, formats }) => ({
+      name,
+      uri,
+      ...defined({ formats: askedAt === undefined ? undefined : formats }),
+    })),
     queues: queues.map(({ name }) => name),
     async addPrinter(printer, about) {
       const answer = await client.call("PUT /api/v1/printers/{printer}", { params: { printer }, body: about });
@@ -218,12 +224,33 @@ async function listed({ language }: Context, { cups, directory, drivers, record 
   );
   const result = (queue: (typeof queues)[number]): string => {
     if (queue.redirected) return say(language, "print-server.redirected");
-    if (queue.why !== undefined) return say(language, `print-server.why.${queue.why}`);
+    if (queue.why !== undefined) return whyKept(language, queue.why, queue.name);
     return say(language, queue.isEstimated ? "print-server.ready.estimated" : "print-server.ready");
   };
   const rows = queues.map((queue) => [queue.name, queue.shown, String(queue.jobs), result(queue)]);
-  return { value: { queues }, lines: rows.length === 0 ? [say(language, "print-server.none")] : table(headOf(language), rows) };
+  return {
+    value: { queues },
+    lines: rows.length === 0 ? [say(language, "print-server.none")] : [...table(headOf(language), rows), ...howToCount(language, queues)],
+  };
 }
+
+const whyKept = (language: Language, why: KeepReason, name: string): string =>
+  why === "driver" ? say(language, "print-server.why.driver", { name: shellWord(name) }) : say(language, `print-server.why.${why}`);
+
+/** Reasons that no second try removes. */
+const lasting: readonly (KeepReason | undefined)[] = ["cable", "password", "device", "announced", "driver", "language"];
+
+/** The way to count those queues that cannot print through a box. */
+function howToCount(
+  language: Language,
+  queues: readonly { readonly name: string; readonly why?: KeepReason; readonly redirected?: boolean }[],
+): readonly string[] {
+  const names = queues.filter(({ why, redirected }) => !redirected && lasting.includes(why)).map(({ name }) => shellWord(name));
+  return names.length === 0 ? [] : ["", say(language, "print-server.count"), `  sh quoin-count.sh KEY ${names.join(" ")}`];
+}
+
+/** Names of CUPS may hold signs of the shell. */
+const shellWord = (name: string): string => (/^[\p{L}\d_.-]+$/u.test(name) ? name : `'${name.replaceAll("'", "'\\''")}'`);
 
 const headOf = (language: Language): readonly string[] => [
   say(language, "thing.queue"),
@@ -236,7 +263,8 @@ function redirected({ language }: Context, queues: readonly RedirectOutcome[]): 
   const done = queues.filter((queue) => "to" in queue).length;
   const result = (queue: RedirectOutcome): string => {
     if ("refused" in queue) return say(language, "print-server.refused", { why: queue.refused });
-    if ("why" in queue) return say(language, `print-server.why.${queue.why}`);
+    if ("why" in queue) return whyKept(language, queue.why, queue.name);
+    if (queue.driverless) return say(language, "print-server.driverless");
     return queue.counts === "estimated"
       ? say(language, "print-server.redirected.estimated", { name: queue.name })
       : say(language, "print-server.redirected");
@@ -250,6 +278,7 @@ function redirected({ language }: Context, queues: readonly RedirectOutcome[]): 
         queues.map((each) => [each.name, each.shown, result(each)]),
       ),
       say(language, "print-server.redirect.done", { n: done, all: queues.length }),
+      ...howToCount(language, queues),
     ],
     ...(done === 0 && queues.length > 0 ? { code: 1 as const } : {}),
   };

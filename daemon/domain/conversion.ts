@@ -24,7 +24,7 @@ import { asTold, type Capabilities, type Feature, lacking, neverAsked, type Shee
 export type Engine = "rasters" | "ghostscript";
 
 /** Best first: nothing is lost in a PDF, rasters are what IPP Everywhere and AirPrint ask of every printer, the last are slow or coarse. */
-const makeable = [
+export const makeable = [
   "application/pdf",
   "image/pwg-raster",
   "image/urf",

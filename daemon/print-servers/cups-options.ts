@@ -62,7 +62,8 @@ function optionsIn(text: string): CupsOptions {
 const isGray = (options: CupsOptions): boolean =>
   [...options].some(
     ([name, value]) =>
-      (/color|^ink$/.test(name) && /gr[ae]y|mono|^black$|^bi-level$/.test(value)) || (/gr[ae]y/.test(name) && /^(?:true|on|1)$/.test(value)),
+      (/color|^ink$/.test(name) && /gr[ae]y|mono|^black$|^bi-level$/.test(value)) ||
+      (/gr[ae]y/.test(name) && /^(?:true|on|1)$/.test(value)),
   );
 
 const papers: ReadonlyMap<string, string> = new Map([...Object.entries(chosenPapers), ["tabloid", chosenPapers.ledger]]);

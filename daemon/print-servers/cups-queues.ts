@@ -20,6 +20,7 @@ export interface CupsQueue {
 
 /** printer-state of a queue that is printing, or trying to. */
 const processing = 4;
+const stopped = 5;
 /** CUPS-Add-Modify-Printer. No box answers it, so that it is not among the operations of the protocol's table. */
 const addModifyPrinter = 0x4003;
 
@@ -75,8 +76,19 @@ export async function setDevice(cups: CupsCall, name: string, device: string): P
   await cups(addModifyPrinter, [queueUri(name)], { tag: tags.printer, attributes });
 }
 
-export async function isPrinting(cups: CupsCall, name: string): Promise<boolean> {
+/** Has a queue keep its jobs back, or print them again. */
+export async function setPaused(cups: CupsCall, name: string, paused: boolean): Promise<void> {
+  await cups(paused ? operations.pausePrinter : operations.resumePrinter, [queueUri(name)]);
+}
+
+/** Says whether a queue is printing, or trying to. */
+export const isPrinting = async (cups: CupsCall, name: string): Promise<boolean> => (await stateOf(cups, name)) === processing;
+
+/** Says whether a queue keeps its jobs back. */
+export const isPaused = async (cups: CupsCall, name: string): Promise<boolean> => (await stateOf(cups, name)) === stopped;
+
+async function stateOf(cups: CupsCall, name: string): Promise<number | undefined> {
   const groups = await cups(operations.getPrinterAttributes, [queueUri(name), keyword("requested-attributes", "printer-state")]);
   const printer = groups.find(({ tag }) => tag === tags.printer);
-  return numberOf(printer, "printer-state") === processing;
+  return numberOf(printer, "printer-state");
 }

@@ -9,7 +9,9 @@ export type NoAddress =
   /** Behind another print server, or a device that only its own program knows. */
   | "device"
   /** Announced by a name that has to be looked up. */
-  | "announced";
+  | "announced"
+  /** Behind the backend of linux-script.ts. */
+  | "counted";
 
 export type DeviceAddress = { readonly uri: string } | { readonly why: NoAddress };
 
@@ -22,6 +24,7 @@ export function addressOfDevice(device: string, writes?: string): DeviceAddress 
   const uri = URL.parse(device);
   if (!uri) return { why: "device" };
   if (cables.includes(uri.protocol) || /^hp:\/(?:usb|par)\//i.test(device)) return { why: "cable" };
+  if (uri.protocol === "quoin:") return { why: "counted" };
   if (uri.protocol === "dnssd:") return { why: "announced" };
   const language = takes[writes ?? ""];
   const query = language === undefined ? "" : `?takes=${language}`;

@@ -14,6 +14,8 @@ export interface RedirectedQueue {
   readonly ownPrinter?: true;
   /** Its driver was replaced: by this, the former one is kept beside this record, or there was none. */
   readonly driver?: "kept" | "none";
+  /** Paused while its device and its driver change. */
+  readonly paused?: true;
 }
 
 export class RedirectRecord {

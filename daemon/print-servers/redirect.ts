@@ -1,11 +1,12 @@
 // Has queues of a CUPS server print through a box, and gives them back. Only their device changes: names, drivers, options and waiting jobs
 // stay. What a box cannot print is left as it is, with the reason.
 import { join } from "node:path";
+import { makeable } from "../domain/conversion.ts";
 import { defined } from "../domain/defined.ts";
 import { drawnByPrinters } from "../domain/document.ts";
 import type { Clock } from "../runtime/clock.ts";
 import { isFault } from "../runtime/faults.ts";
-import { type CupsQueue, cupsQueues, isPrinting, setDevice } from "./cups-queues.ts";
+import { type CupsQueue, cupsQueues, isPaused, isPrinting, setDevice, setPaused } from "./cups-queues.ts";
 import { type CupsCall, CupsRefused } from "./cups-socket.ts";
 import { addressOfDevice, type NoAddress, withoutPassword } from "./device-address.ts";
 import type { DriverOutput, DriverTrials } from "./driver-output.ts";
@@ -17,6 +18,10 @@ export type KeepReason =
   | NoAddress
   /** Only its printer understands what its driver writes, and the pages cannot be counted. */
   | "driver"
+  /** The same, and its printer names no language that a box can write instead. */
+  | "language"
+  /** Its driver was being replaced when the command stopped. */
+  | "half-way"
   /** The printer has to say first whether it takes what the driver writes. */
   | "silent"
   | "name-taken"
@@ -33,7 +38,7 @@ export type KeepReason =
 
 export type RedirectOutcome = Pick<CupsQueue, "name" | "shown"> &
   (
-    | { readonly to: string; readonly counts: "pages" | "estimated" }
+    | { readonly to: string; readonly counts: "pages" | "estimated"; readonly driverless?: true }
     | { readonly why: KeepReason }
     /** In the words of the box or of CUPS. */
     | { readonly refused: string }
@@ -48,7 +53,8 @@ export interface BoxRemovals {
 
 /** The box, as this needs it. Throws what its API refuses. */
 export interface BoxQueues extends BoxRemovals {
-  readonly printers: readonly { readonly name: string; readonly uri: string }[];
+  /** `formats`: absent where the printer never answered. */
+  readonly printers: readonly { readonly name: string; readonly uri: string; readonly formats?: readonly string[] }[];
   readonly queues: readonly string[];
   /** Formats that the printer takes; undefined where it does not answer. */
   addPrinter(
@@ -76,6 +82,8 @@ export interface RedirectOptions {
   readonly prefix: string;
   /** Does not wait for jobs that are printing: they begin again at the box. */
   readonly now: boolean;
+  /** Replaces drivers that write their maker's own language, where the printer takes another one. */
+  readonly driverless?: boolean;
 }
 
 interface Plan extends RedirectedQueue {
@@ -122,7 +130,7 @@ async function planned(
   { directory, drivers, record }: RedirectDeps,
   box: BoxQueues,
   queues: readonly CupsQueue[],
-  { prefix }: RedirectOptions,
+  { prefix, driverless }: RedirectOptions,
 ): Promise<readonly (Plan | RedirectOutcome)[]> {
   const written = await inParallel(queues, ({ name }) => drivers.outputOf(join(directory, "ppd", `${name}.ppd`)));
   const [takenQueues, takenPrinters] = [new Set(box.queues), new Set(box.printers.map(({ name }) => name))];
@@ -131,13 +139,14 @@ async function planned(
     const writes = written[i] ?? "unknown";
     const about = { name: from.name, shown: from.shown };
     const before = record.queues.get(from.name);
+    if (before?.paused) return { ...about, why: "half-way" };
     // A second run leaves the queue, and what was changed in the console since.
     if (before?.queue !== undefined && printsAtBox(from, before))
       return takenQueues.has(before.queue) ? { ...about, to: from.shown, counts: countsOf(writes) } : { ...about, why: "lost" };
     if (from.device === undefined) return { ...about, why: "unsaved" };
     const address = addressOfDevice(from.device, writes);
     if ("why" in address) return { ...about, why: address.why };
-    if (writes === "unknown") return { ...about, why: "driver" };
+    if (writes === "unknown" && !driverless) return { ...about, why: "driver" };
     const queue = before?.queue ?? nameFor(`${prefix}${from.name}`);
     if (before === undefined && takenQueues.has(queue)) return { ...about, why: "name-taken" };
     takenQueues.add(queue);
@@ -156,7 +165,9 @@ async function redirect(deps: RedirectDeps, box: BoxQueues, plan: Plan, options:
   const title = from.title === "" ? from.name : from.title;
   let isSent = false;
   try {
-    const formats = plan.ownPrinter ? await box.addPrinter(printer, { uri: plan.uri, title, comment: from.location }) : undefined;
+    const formats = plan.ownPrinter
+      ? await box.addPrinter(printer, { uri: plan.uri, title, comment: from.location })
+      : box.printers.find(({ name }) => name === printer)?.formats;
     const to = await box.addQueue(queue, { printer, title });
     const taken = await box.formatsAt(to);
     const why = whyNot({ ...plan, formats, taken });
@@ -166,13 +177,44 @@ async function redirect(deps: RedirectDeps, box: BoxQueues, plan: Plan, options:
       return { ...about, why: why ?? "busy" };
     }
     isSent = true;
+    if (writes === "unknown") {
+      if (await redirectDriverless(deps, plan, to)) return { ...about, to, counts: "pages", driverless: true };
+      await takeBack(deps, box, from.name);
+      return { ...about, why: "box-unreachable" };
+    }
     await setDevice(deps.cups, from.name, to);
     return { ...about, to, counts: countsOf(writes) };
   } catch (error) {
     // CUPS may have changed the device before it stopped.
-    if (!isSent || !isSilent(error)) await takeBack(deps, box, from.name);
+    if (!isSent || (!isSilent(error) && writes !== "unknown")) await takeBack(deps, box, from.name);
     return { ...about, ...problemOf(error) };
   }
+}
+
+/**
+ * Changes the device and the driver while the queue is paused: the box would refuse, and CUPS give up, what the former driver writes in
+ * between. False: CUPS made no driver, and the queue is as before.
+ */
+async function redirectDriverless(deps: RedirectDeps, plan: Plan, to: string): Promise<boolean> {
+  const { cups, record, driverChanges } = deps;
+  const { name } = plan.from;
+  if (!(await isPaused(cups, name))) {
+    await record.add(new Map([[name, { ...recordOf(plan), paused: true }]]));
+    await setPaused(cups, name, true);
+  }
+  const isReplaced = await driverChanges.replace(name, to);
+  if (!isReplaced) await setDevice(cups, name, plan.device);
+  await resume(deps, name);
+  return isReplaced;
+}
+
+/** Has a queue print again that was paused here, and no other. */
+async function resume({ cups, record }: RedirectDeps, name: string): Promise<void> {
+  const kept = record.queues.get(name);
+  if (!kept?.paused) return;
+  await setPaused(cups, name, false);
+  const { paused: _, ...rest } = kept;
+  await record.add(new Map([[name, rest]]));
 }
 
 const isSilent = (error: unknown): boolean => error instanceof CupsRefused && !error.isAnswer;
@@ -183,20 +225,27 @@ function problemOf(error: unknown): { readonly why: "cups-silent" | "box-silent"
   return { refused: error instanceof Error ? error.message : String(error) };
 }
 
-interface RedirectOffer extends Pick<Plan, "writes" | "ownPrinter"> {
+interface RedirectOffer extends Pick<Plan, "writes" | "ownPrinter" | "uri"> {
   readonly formats: readonly string[] | undefined;
   readonly taken: readonly string[] | undefined;
 }
 
 /** A document that the box refuses is lost to its sender, so this is known before the first one. */
-function whyNot({ writes, formats, taken, ownPrinter }: RedirectOffer): KeepReason | undefined {
+function whyNot({ writes, formats, taken, ownPrinter, uri }: RedirectOffer): KeepReason | undefined {
   if (taken === undefined) return "box-unreachable";
   if (writes === "none") return undefined;
+  if (writes === "unknown") return takesConverted(uri, formats ?? []) ? undefined : "language";
   if (!isEstimated(writes)) return taken.some((each) => each.toLowerCase() === writes.toLowerCase()) ? undefined : "driver";
   if (!ownPrinter) return undefined;
   if (formats === undefined) return "silent";
   return formats.some((each) => each.toLowerCase() === writes.toLowerCase()) ? undefined : "driver";
 }
+
+/** Says whether a printer named a format that a box makes. PDF counts by IPP only: elsewhere it is assumed of printers that name none. */
+const takesConverted = (uri: string, formats: readonly string[]): boolean =>
+  makeable.some(
+    (made) => (made !== "application/pdf" || /^ipps?:/.test(uri)) && formats.some((each) => each.toLowerCase() === made.toLowerCase()),
+  );
 
 async function isIdle({ cups, clock }: RedirectDeps, name: string): Promise<boolean> {
   for (const until = clock.monotonic() + patienceMs; clock.monotonic() < until; await clock.sleep(200))
@@ -246,7 +295,10 @@ export async function returnQueues(
         if (!now && !(await isIdle(deps, name))) return { name, why: "busy" };
         await setDevice(deps.cups, name, before.device);
       }
-      if (queue !== undefined) await deps.driverChanges.restore(name);
+      if (queue !== undefined) {
+        await deps.driverChanges.restore(name);
+        await resume(deps, name);
+      }
       return { name, device: withoutPassword(before.device), emptied: await takeBack(deps, box, name) };
     } catch (error) {
       return { name, ...problemOf(error) };

@@ -36,7 +36,8 @@ test("a desk printer is counted, and a long document is offered a cheaper printe
   const places = { CUPS: computer.at("etc"), SOCKET: computer.at("socket"), BACKENDS: computer.at("bin/backend") };
   const count = (patience: number, ...args: readonly string[]) =>
     run("sh", [script, ...args], { env: { PATH: process.env["PATH"], ...places, LONG: "1", PATIENCE: String(patience) } });
-  const print = (...more: readonly string[]) => run("lp", ["-h", computer.at("socket"), "-U", "amelie", "-d", "bureau", "-t", "Cours n° 1", ...more, document]);
+  const print = (...more: readonly string[]) =>
+    run("lp", ["-h", computer.at("socket"), "-U", "amelie", "-d", "bureau", "-t", "Cours n° 1", ...more, document]);
 
   // Neither with another key, nor with a certificate that the script does not know, is anything installed.
   await assert.rejects(count(2, await keyFor("read"), "bureau"), /The box refuses this key/);

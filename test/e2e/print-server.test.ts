@@ -64,6 +64,8 @@ const lp = async ({ server }: Site, queue: string, user = "amelie"): Promise<voi
 
 const cups = (name: "cupsenable" | "cupsdisable", { server }: Site, queue: string) => run(name, ["-h", server.at("socket"), queue]);
 
+/** Writes a language of its maker. */
+const epson = "drv:///sample.drv/epson24.ppd";
 const laserjet = "drv:///sample.drv/laserjet.ppd";
 
 /** Fourteen that a box can print for, six that it cannot. */
@@ -84,7 +86,7 @@ const twenty = (printer: string, port: number): readonly QueueToMake[] => [
   { name: "no-password", device: "ipp://cups@127.0.0.1:9/ipp/print" },
   { name: "bureau", device: "usb://HP/LaserJet%20400?serial=VNB3", more: ["-L", "Bureau 12"] },
   { name: "annonce", device: "dnssd://Brother%20HL._ipp._tcp.local/?uuid=1" },
-  { name: "matricielle", device: `socket://127.0.0.1:${port}`, model: "drv:///sample.drv/epson24.ppd" },
+  { name: "matricielle", device: `socket://127.0.0.1:${port}`, model: epson },
 ];
 
 test("twenty queues print through the box under their names, and get their printers, options and passwords back", { skip }, async (t) => {
@@ -201,8 +203,10 @@ test("stopped half-way, the command is run again, or everything is given back", 
 });
 
 test("without its driver a queue sends documents that the box reads, and gets the driver back", { skip }, async (t) => {
-  const place = await site(t, (_, port) => [
+  const place = await site(t, (printer, port) => [
     { name: "profs", device: `socket://127.0.0.1:${port}/?waiteof=false&snmp=false`, model: laserjet, more: ["-o", "PageSize=A4"] },
+    { name: "maker", device: `${printer}/2`, model: epson },
+    { name: "matricielle", device: `socket://127.0.0.1:${port}`, model: epson },
   ]);
   const { box, server, quoin, paper } = place;
   const [before, driver] = [await savedQueues(server), await readFile(server.at("etc/ppd/profs.ppd"), "utf8")];
@@ -213,9 +217,20 @@ test("without its driver a queue sends documents that the box reads, and gets th
   const [row] = await printed(box);
   assert.deepEqual([row?.impressions, row?.login], [3, "amelie"]);
   assert.match(paper().toString("latin1"), /\x1bE\x1b&l/);
+
+  // A maker's own language: the command names both ways on, and replaces the driver only where the printer takes another language.
+  const { quoinHere } = await import("../daemon/cli/quoin.ts");
+  const { stdout } = await quoinHere(["print-server", "list", "--cups", server.at("etc"), "--socket", server.at("socket")]);
+  assert.match(stdout, /redirect maker --driverless.*sh quoin-count\.sh KEY maker matricielle$/ms);
+  const [maker, matricielle] = await quoin("redirect", "maker", "matricielle", "--driverless", "--mode", "direct", "--trust");
+  assert.deepEqual([maker?.counts, matricielle?.why], ["pages", "language"]);
+  await lp(place, "maker");
+  const read = (await printed(box, 2)).find(({ queue }) => queue === "maker");
+  assert.deepEqual([read?.impressions, read?.login, read?.ended], [3, "amelie", "completed"]);
+
   await quoin("undo", "--all");
   // CUPS writes down that the queue has no location.
-  assert.equal(withoutPrints(await savedQueues(server)).replace("Location \n", ""), withoutPrints(before));
+  assert.equal(withoutPrints(await savedQueues(server)).replaceAll("Location \n", ""), withoutPrints(before));
   assert.ok((await readFile(server.at("etc/ppd/profs.ppd"), "utf8")) === driver, "the driver is the former one, with its settings");
 });
 

@@ -16,10 +16,10 @@ import { savedText, browserTestMs as timeout } from "./browser.ts";
 import { consoleAt } from "./console.ts";
 import { ownHall, printed } from "./hall.ts";
 
-type Listed = readonly Readonly<Record<string, string | number>>[];
+type CmdletRows = readonly Readonly<Record<string, string | number>>[];
 
 /** The file that the page's command writes: of each list only the columns that it selects. */
-const exported = (command: string, lists: Readonly<Record<string, Listed>>): string =>
+const exported = (command: string, lists: Readonly<Record<string, CmdletRows>>): string =>
   [...command.matchAll(/(Get-\w+) \| Select-Object (\S+)/g)]
     .flatMap(([, list = "", selected = ""]) => {
       const columns = selected.split(",");
@@ -45,7 +45,10 @@ test("queues of a Windows server are set up in the console and charge their send
   const { box } = await ownHall(t, { box: { config: `${hallConfig}printers:\n  ports: [${port}]\nlisten:\n  lpd: 127.0.0.1:${lpd}\n` } });
   const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/queues/servers");
   const bring = (name: string, text: string) =>
-    page.locator("input[type=file]").first().setInputFiles({ name, mimeType: "text/plain", buffer: Buffer.from(`\ufeff${text}`) });
+    page
+      .locator("input[type=file]")
+      .first()
+      .setInputFiles({ name, mimeType: "text/plain", buffer: Buffer.from(`\ufeff${text}`) });
   const saved = async (name: string): Promise<string> =>
     savedText((await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name }).click()]))[0]);
 

@@ -3,7 +3,20 @@ import { z } from "zod";
 import { hours } from "./limits.ts";
 import { isOneSite } from "./networks.ts";
 import { routes } from "./route.ts";
-import { amount, cardNumber, done, groupName, moneyOut, priceName, printerName, queueName, terminalName, time, version, yes } from "./shapes.ts";
+import {
+  amount,
+  cardNumber,
+  done,
+  groupName,
+  moneyOut,
+  priceName,
+  printerName,
+  queueName,
+  terminalName,
+  time,
+  version,
+  yes,
+} from "./shapes.ts";
 
 const operator = { who: "operator" as const };
 

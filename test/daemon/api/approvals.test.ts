@@ -143,7 +143,10 @@ function pupilsOf({ box }: ServedBox, groups: readonly string[] = []): readonly 
   });
 }
 
-const actOn = (users: readonly string[], what: object, key: string) => ({ body: { users, what }, headers: { "idempotency-key": `many-${key}-1` } });
+const actOn = (users: readonly string[], what: object, key: string) => ({
+  body: { users, what },
+  headers: { "idempotency-key": `many-${key}-1` },
+});
 const sizeOf = ({ kind, people, amount }: { kind: string; people: number; amount?: number }) => [kind, people, amount];
 
 test("credit for many people waits, and each is given it once; so does lifting their limits", async () => {

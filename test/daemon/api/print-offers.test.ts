@@ -19,10 +19,15 @@ async function office() {
 }
 
 const offerOf = (key: ServedBox["web"], options = "") =>
-  ask(key, "POST", `/api/v1/print-offers?server=pc-1&printer=Laser&login=ann&title=Course&copies=30&sides=two-sided-long-edge&options=${options}`, {
-    raw: "document",
-    headers: { "content-type": "application/octet-stream" },
-  });
+  ask(
+    key,
+    "POST",
+    `/api/v1/print-offers?server=pc-1&printer=Laser&login=ann&title=Course&copies=30&sides=two-sided-long-edge&options=${options}`,
+    {
+      raw: "document",
+      headers: { "content-type": "application/octet-stream" },
+    },
+  );
 
 test("an offered document keeps its copies and sides", async () => {
   const { it, key } = await office();
@@ -53,6 +58,7 @@ test("a job whose options cannot be passed on is offered nowhere", async () => {
 test("the key of a computer sees no printers, queues or people, and removes nothing", async () => {
   const { it, key } = await office();
   await using _it = it;
-  for (const path of ["printers", "queues", "users", "jobs", "status"]) assert.equal((await ask(key, "GET", `/api/v1/${path}`)).status, 403);
+  for (const path of ["printers", "queues", "users", "jobs", "status"])
+    assert.equal((await ask(key, "GET", `/api/v1/${path}`)).status, 403);
   for (const path of ["printers/desk", "queues/main"]) assert.equal((await ask(key, "DELETE", `/api/v1/${path}`)).status, 403);
 });

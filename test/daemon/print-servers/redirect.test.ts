@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { group, nameValue, textOf, uri } from "../../../daemon/ipp/protocol/build.ts";
+import { operations } from "../../../daemon/ipp/protocol/codes.ts";
 import { tags } from "../../../daemon/ipp/protocol/message.ts";
 import { cupsQueues } from "../../../daemon/print-servers/cups-queues.ts";
 import type { CupsCall } from "../../../daemon/print-servers/cups-socket.ts";
@@ -75,4 +76,42 @@ test("a box that stops half-way: the others stay as they are, the next run goes 
   assert.deepEqual([silent.map((queue) => "emptied" in queue && queue.emptied), [...devices]], [[false, false, false], before]);
   const cleaned = await returnQueues(await deps(), boxFor(100), [...(await deps()).record.queues.keys()], { now: true });
   assert.deepEqual([cleaned.length, (await deps()).record.queues.size], [3, 0]);
+});
+
+test("stopped while a driver is replaced, the queue keeps its jobs back until it has its printer and its driver again", async (t) => {
+  const directory = await mkdtemp(join(tmpdir(), "quoin-redirect-"));
+  t.after(() => rm(directory, { recursive: true }));
+  const { call, devices } = printServer();
+  const before = devices.get("a");
+  await writeFile(join(directory, "printers.conf"), `<Printer a>\nDeviceURI ${before}\n</Printer>\n`);
+  const steps: string[] = [];
+  const deps = async (): Promise<RedirectDeps> => ({
+    ...{ directory, clock: systemClock, record: await RedirectRecord.open(directory) },
+    cups: (operation, ...rest) => {
+      if (operation === operations.pausePrinter) steps.push("pause");
+      if (operation === operations.resumePrinter) steps.push(`resume at ${devices.get("a")}`);
+      return call(operation, ...rest);
+    },
+    drivers: { outputOf: async () => "unknown", close: async () => undefined },
+    driverChanges: {
+      replace: async (name, to) => {
+        devices.set(name, to);
+        throw new Error("disk full");
+      },
+      restore: async () => void steps.push("restore"),
+    },
+  });
+  const redirected = async () =>
+    (
+      await redirectQueues(await deps(), boxFor(100), (await cupsQueues(call, directory)).slice(0, 1), {
+        prefix: "",
+        now: true,
+        driverless: true,
+      })
+    )[0];
+
+  assert.deepEqual(await redirected(), { name: "a", shown: before, refused: "disk full" });
+  assert.deepEqual(await redirected(), { name: "a", shown: devices.get("a"), why: "half-way" });
+  await returnQueues(await deps(), boxFor(100), ["a"], { now: true });
+  assert.deepEqual(steps, ["pause", "restore", `resume at ${before}`]);
 });

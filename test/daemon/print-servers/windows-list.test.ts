@@ -76,5 +76,8 @@ test("names of printers stay text in PowerShell", () => {
   assert.ok(script.includes("HostAddress = '10.0.0.2'; Protocol = [uint32]2; PortNumber = [uint32]515"));
   assert.match(undoScript(printers), /Set-Printer -Name \$printer\.Name -PortName \$printer\.Port\r\n/);
   assert.match(countingScript("http://box:8080"), /\[string\]\$Box = 'http:\/\/box:8080'/);
-  assert.match(countingScript("https://box:8443", Buffer.from("authority")), /FromBase64String\('YXV0aG9yaXR5'\)\r\n.*\$store\.Add.*Invoke-RestMethod/s);
+  assert.match(
+    countingScript("https://box:8443", Buffer.from("authority")),
+    /FromBase64String\('YXV0aG9yaXR5'\)\r\n.*\$store\.Add.*Invoke-RestMethod/s,
+  );
 });

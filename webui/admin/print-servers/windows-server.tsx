@@ -111,7 +111,7 @@ const isIpAddress = (text: string): boolean =>
   /^[\da-f:.]+$/i.test(text) &&
   (text.includes(":") ? URL.canParse(`http://[${text}]`) : URL.canParse(`http://[::ffff:${text}]`) && text.includes("."));
 
-/** What each kind of port tells of who printed. */
+/** Lists what each kind of port tells of the sender. */
 function Senders() {
   const { say } = useWords();
   return (
