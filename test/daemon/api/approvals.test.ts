@@ -153,15 +153,15 @@ test("credit for many people waits, and each is given it once; so does lifting t
   const { it, boss, other, acts, judge } = await ruled();
   await using _it = it;
   const users = pupilsOf(it);
-  const balances = () => users.map((user) => it.box.deps.accounting.ask({ name: "purse", user: user as UserId })?.balance ?? 0);
+  const balances = () => Promise.all(["bob", "eve", "zoe"].map(async (login) => (await ask(boss, "GET", `/api/v1/users/${login}`)).json.balance));
   const gift = actOn(users, { act: "top-up", amount: 10_000, reason: "gift" }, "gift");
   assert.equal((await ask(boss, "POST", "/api/v1/users/acts", gift)).json.code, "approval-needed");
   assert.deepEqual((await acts()).map(sizeOf), [["credit", 3, 30_000]]);
-  assert.deepEqual(balances(), [0, 0, 0]);
+  assert.deepEqual(await balances(), [0, 0, 0]);
   await judge(other, true);
   await carryOutDue(it.box.deps);
   assert.equal((await ask(boss, "POST", "/api/v1/users/acts", gift)).status, 200);
-  assert.deepEqual(balances(), [10_000, 10_000, 10_000]);
+  assert.deepEqual(await balances(), [10_000, 10_000, 10_000]);
   const limit = (limited: boolean) => ask(boss, "POST", "/api/v1/users/acts", actOn(users, { act: "limit", limited }, `limit-${limited}`));
   assert.deepEqual([(await limit(false)).json.code, (await limit(true)).status], ["approval-needed", 200]);
 });
