@@ -25,6 +25,7 @@ import { copierCommands } from "./copiers.ts";
 import { scanCommands } from "./scans.ts";
 import { nightlyBackupCommand } from "./nightly-backup.ts";
 import { orderCommands } from "./orders.ts";
+import { parsing } from "./parsing.ts";
 import { paymentCommands } from "./payments.ts";
 import { privacyCommands } from "./privacy.ts";
 import { priceCommands } from "./prices.ts";
@@ -134,28 +135,19 @@ function grammar(argv: readonly string[], language: Language, io: Io, run: RunCo
     throw new Usage(say(language, "cli.usage.run"));
   });
   for (const noun of nouns) cli = noun(cli, run, language);
-  return (
-    cli
-      // Card numbers and logins keep their zeros; a reason may hold a dot.
-      .parserConfiguration({
-        "parse-numbers": false,
-        "parse-positional-numbers": false,
-        "dot-notation": false,
-        "duplicate-arguments-array": false,
-        "camel-case-expansion": false,
-      })
-      .strict()
-      .demandCommand(1, 1, say(language, "cli.usage.command"), say(language, "cli.usage.command"))
-      .version(io.version)
-      .help()
-      .wrap(Math.min(100, Number("columns" in io.stdout ? io.stdout.columns : 0) || 100))
-      .exitProcess(false)
-      .showHelpOnFail(false)
-      .fail((message: string | null, error: Error | undefined) => {
-        throw error ?? new Usage(message ?? "");
-      })
-      .parseAsync()
-  );
+  return cli
+    .parserConfiguration(parsing)
+    .strict()
+    .demandCommand(1, 1, say(language, "cli.usage.command"), say(language, "cli.usage.command"))
+    .version(io.version)
+    .help()
+    .wrap(Math.min(100, Number("columns" in io.stdout ? io.stdout.columns : 0) || 100))
+    .exitProcess(false)
+    .showHelpOnFail(false)
+    .fail((message: string | null, error: Error | undefined) => {
+      throw error ?? new Usage(message ?? "");
+    })
+    .parseAsync();
 }
 
 /** One sentence on stderr, or the problem as JSON on stdout, and the exit code that goes with it. */

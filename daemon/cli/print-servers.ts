@@ -27,6 +27,7 @@ import { isFault } from "../runtime/faults.ts";
 import { type Language, say } from "../words/index.ts";
 import { ProblemAnswer } from "./client.ts";
 import { type Cli, type Context, type Output, type RunCommand, Usage } from "./context.ts";
+import { withWords } from "./parsing.ts";
 import { table } from "./table.ts";
 
 const modes = ["tracked", "direct", "pull"] as const;
@@ -52,8 +53,7 @@ const withPlaces = (y: Cli, language: Language) =>
     });
 
 const chosen = (y: ReturnType<typeof withPlaces>, language: Language) =>
-  y
-    .positional("queue", { type: "string", array: true, default: [] as string[] })
+  withWords(y, "queue")
     .option("all", { type: "boolean", default: false, describe: say(language, "cli.option.print-server.all") })
     .option("now", { type: "boolean", default: false, describe: say(language, "cli.option.print-server.now") });
 
@@ -90,7 +90,7 @@ const serverVerbs = (server: ReturnType<typeof withPlaces>, run: RunCommand, lan
     .command(
       "driverless <queue..>",
       say(language, "cli.help.print-server.driverless"),
-      (y) => y.positional("queue", { type: "string", array: true, default: [] as string[] }),
+      (y) => withWords(y, "queue"),
       run((context, args) =>
         onServer(context, args, async (deps) => {
           const queues = queuesNamed(context, await cupsQueues(deps.cups, deps.directory), { ...args, all: false });

@@ -5,6 +5,7 @@ import { defined } from "../domain/defined.ts";
 import type { UnitKind } from "../domain/unit.ts";
 import { type Language, say } from "../words/index.ts";
 import type { Cli, Context, Output, RunCommand } from "./context.ts";
+import { withWords } from "./parsing.ts";
 import { facts, table } from "./table.ts";
 
 const nouns = { group: "groups", department: "departments", activity: "activities", site: "sites" } as const;
@@ -20,7 +21,7 @@ export const unitCommands = (cli: Cli, run: RunCommand, language: Language): Cli
   );
 
 const named = (y: Cli) => y.positional("name", { type: "string", demandOption: true });
-const withPeople = (y: Cli) => named(y).positional("logins", { type: "string", array: true, default: [] as string[] });
+const withPeople = (y: Cli) => withWords(named(y), "logins");
 
 const unitVerbs = (unit: Cli, run: RunCommand, { kind, language }: { readonly kind: UnitKind; readonly language: Language }): Cli =>
   unit

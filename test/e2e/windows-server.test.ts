@@ -87,7 +87,7 @@ test("queues of a Windows server are set up in the console and charge their send
   assert.match(Buffer.concat(paper).toString("latin1"), /%PDF/);
 
   await bring("prints.xml", event307(Date.now() - 60_000));
-  await page.getByText("14 pages comptées").waitFor();
+  await page.getByText(/Pages comptées\s:\s14/).waitFor();
   const counted = (await printed(box, 2)).find(({ title }) => title === "Lettre");
   assert.deepEqual([counted?.login, counted?.impressions, counted?.charged, counted?.verified], ["amelie", 14, 0, false]);
   assert.ok((await saved("Script pour Windows")).includes(`$Box = '${new URL(box.ready.http).origin}'`));

@@ -92,7 +92,7 @@ export const printServers = {
   "print-servers.counted.hint": "Their pages are counted from the print log (event 307 saved as XML, or page_log). Nobody is charged.",
   "print-servers.counted.drop": "Or drop it here: XML or page_log.",
   "print-servers.counted.none": "No print found in this log.",
-  "print-servers.counted.done": "{n} of {found} documents are new: {pages} pages counted.",
+  "print-servers.counted.done": "New documents: {n} of {found}. Pages counted: {pages}.",
   "windows-server.why.cable": "Only counted: plugged into the server",
   "windows-server.why.file": "Not a printer",
   "windows-server.why.announced": "Only counted: give it a TCP/IP port (now WSD)",

@@ -96,7 +96,7 @@ export const printServers: Translation<typeof english> = {
     "Leurs pages sont comptées d'après le journal d'impression (événement 307 en XML, ou page_log). Personne n'est débité.",
   "print-servers.counted.drop": "Ou déposez-le ici : XML ou page_log.",
   "print-servers.counted.none": "Aucune impression dans ce journal.",
-  "print-servers.counted.done": "{n} documents nouveaux sur {found} : {pages} pages comptées.",
+  "print-servers.counted.done": "Documents nouveaux : {n} sur {found}. Pages comptées : {pages}.",
   "windows-server.why.cable": "Comptée seulement : branchée au serveur",
   "windows-server.why.file": "Pas une imprimante",
   "windows-server.why.announced": "Comptée seulement : donnez-lui un port TCP/IP (WSD actuellement)",

@@ -153,7 +153,8 @@ test("credit for many people waits, and each is given it once; so does lifting t
   const { it, boss, other, acts, judge } = await ruled();
   await using _it = it;
   const users = pupilsOf(it);
-  const balances = () => Promise.all(["bob", "eve", "zoe"].map(async (login) => (await ask(boss, "GET", `/api/v1/users/${login}`)).json.balance));
+  const balances = () =>
+    Promise.all(["bob", "eve", "zoe"].map(async (login) => (await ask(boss, "GET", `/api/v1/users/${login}`)).json.balance));
   const gift = actOn(users, { act: "top-up", amount: 10_000, reason: "gift" }, "gift");
   assert.equal((await ask(boss, "POST", "/api/v1/users/acts", gift)).json.code, "approval-needed");
   assert.deepEqual((await acts()).map(sizeOf), [["credit", 3, 30_000]]);

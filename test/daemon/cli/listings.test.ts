@@ -187,3 +187,9 @@ test("a box that dies while it releases: the paper may be out, and the list will
   assert.match(stderr, /ne répond plus\. L'impression est peut-être partie\u00a0: .*quoin job list/);
   assert.doesNotMatch(stderr, /Lancez/);
 });
+
+test("each of several logins joins a group, also beside an option that is given twice", async () => {
+  for (const login of ["bob", "eve"]) await at("user", "add", login);
+  await at("group", "add", "choir", "bob", "eve", "--language", "en", "--language", "en");
+  assert.equal(it.box.deps.accounting.ask({ name: "unit", kind: "group", unit: "choir" })?.members, 2);
+});
