@@ -1,7 +1,7 @@
 // Gives a redirected queue the driver that CUPS makes of its box's answers, so that pages are read instead of estimated, and the former
 // driver back.
 import { execFile } from "node:child_process";
-import { copyFile, readFile, rm } from "node:fs/promises";
+import { copyFile, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import type { Clock } from "../runtime/clock.ts";
@@ -44,6 +44,13 @@ export function driverChanges({ directory, socket, record, clock }: Deps): Drive
     await rm(kept(name), { force: true });
   };
 
+  /** Hands CUPS the driver that it wrote itself. It goes on with the former one's filters where its cache is of the same second. */
+  const load = async (name: string, driver: string): Promise<void> => {
+    const file = `${kept(name)}.new`;
+    await writeFile(file, driver, "latin1");
+    await lpadmin(name, "-P", file).finally(() => rm(file));
+  };
+
   return {
     restore,
     async replace(name, to) {
@@ -53,9 +60,15 @@ export function driverChanges({ directory, socket, record, clock }: Deps): Drive
       if (before !== "") await copyFile(inUse(name), kept(name));
       await keep(name, { ...queue, driver: before === "" ? "none" : "kept" });
       await lpadmin(name, "-v", to, "-m", "everywhere").catch(() => undefined);
+      let seen = before;
       for (const until = clock.monotonic() + patienceMs; clock.monotonic() < until; await clock.sleep(200)) {
         const now = await readFile(inUse(name), "latin1").catch(() => "");
-        if (now !== before && now.trimEnd().length > 0) return true;
+        // Unchanged since the last look: CUPS writes it in place.
+        if (now !== before && now === seen && now.includes("*cupsFilter2")) {
+          await load(name, now);
+          return true;
+        }
+        seen = now;
       }
       await restore(name);
       return false;

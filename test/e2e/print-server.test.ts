@@ -213,6 +213,7 @@ test("without its driver a queue sends documents that the box reads, and gets th
   assert.equal((await quoin("redirect", "profs", "--mode", "direct", "--trust"))[0]?.counts, "estimated");
   assert.deepEqual(await quoin("driverless", "profs"), [{ name: "profs", driverless: true }]);
   assert.match(await readFile(server.at("etc/ppd/profs.ppd"), "utf8"), /application\/vnd\.cups-pdf application\/pdf/);
+  assert.doesNotMatch((await run("lpoptions", ["-h", server.at("socket"), "-p", "profs"])).stdout, /LaserJet/, "CUPS uses the new driver");
   await lp(place, "profs");
   const [row] = await printed(box);
   assert.deepEqual([row?.impressions, row?.login], [3, "amelie"]);

@@ -176,6 +176,12 @@ test("a document that cannot be printed says why where the list says that the ot
   assert.equal(jobLabel("en", { ...job, problem: "strength-too-low" }), "waiting");
 });
 
+test("each of several logins joins a group, also beside an option that is given twice", async () => {
+  for (const login of ["bob", "eve"]) await at("user", "add", login);
+  await at("group", "add", "choir", "bob", "eve", "--language", "en", "--language", "en");
+  assert.equal(it.box.deps.accounting.ask({ name: "unit", kind: "group", unit: "choir" })?.members, 2);
+});
+
 test("a box that dies while it releases: the paper may be out, and the list will tell", async () => {
   it.box.printsAtOnce = false;
   const job = it.box.hold("Late", it.box.deps.accounting.ask({ name: "user-by-login", login: "ann" })?.id);
@@ -186,10 +192,4 @@ test("a box that dies while it releases: the paper may be out, and the list will
   assert.equal(code, 3);
   assert.match(stderr, /ne répond plus\. L'impression est peut-être partie\u00a0: .*quoin job list/);
   assert.doesNotMatch(stderr, /Lancez/);
-});
-
-test("each of several logins joins a group, also beside an option that is given twice", async () => {
-  for (const login of ["bob", "eve"]) await at("user", "add", login);
-  await at("group", "add", "choir", "bob", "eve", "--language", "en", "--language", "en");
-  assert.equal(it.box.deps.accounting.ask({ name: "unit", kind: "group", unit: "choir" })?.members, 2);
 });
