@@ -1,5 +1,6 @@
 // Changes credit by hand: money paid in, and corrections. Each needs its reason, which is written in the ledger.
 import { Alert, Button, Group, SegmentedControl, Stack, Text } from "@mantine/core";
+import { useMediaQuery } from "@mantine/hooks";
 import { IconCircleCheck } from "@tabler/icons-react";
 import { useState } from "react";
 import type { UserView } from "../../daemon/api/contract/users.ts";
@@ -23,6 +24,7 @@ export function AccountCredit({ user }: { readonly user: UserView }) {
   const [round, setRound] = useState(0);
   const [done, setDone] = useState<string>();
   const may = usePermissions();
+  const isNarrow = useMediaQuery("(max-width: 480px)");
   const possible = kinds.filter((each) => may(permissionFor[each]));
   // Closed accounts are paid out: nothing is paid in any more.
   const [kind, setKind] = useState<Kind>(user.closed ? "adjustment" : "top-up");
@@ -38,6 +40,8 @@ export function AccountCredit({ user }: { readonly user: UserView }) {
           <SegmentedControl
             aria-label={say("admin.credit.kind")}
             value={kind}
+            orientation={isNarrow ? "vertical" : "horizontal"}
+            w={isNarrow ? "100%" : "auto"}
             onChange={(value) => setKind(kinds.find((each) => each === value) ?? "top-up")}
             data={possible.map((value) => ({ value, label: say(`admin.credit.${value}`) }))}
           />

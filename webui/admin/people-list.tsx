@@ -65,11 +65,13 @@ function useSelection(rows: readonly UserView[] | undefined, all: (() => Promise
 
 interface Props extends Pick<TableProps<UserView>, "name" | "empty"> {
   readonly narrow: Narrow;
+  /** Keys of the columns that are shown only when chosen, where the list has little room. */
+  readonly seldom?: readonly string[];
   /** Beside the acts on the chosen people. `done`: lets go of them. */
   readonly tools?: (chosen: readonly UserView[], done: () => void) => ReactNode;
 }
 
-export function PeopleList({ name, empty, narrow, tools }: Props) {
+export function PeopleList({ name, empty, narrow, seldom = [], tools }: Props) {
   const words = useWords();
   const { say } = words;
   const { filter, sort } = useView();
@@ -87,7 +89,9 @@ export function PeopleList({ name, empty, narrow, tools }: Props) {
   });
   const rows = useMemo(() => data?.pages.flatMap(({ users }) => users), [data]);
   const [departments, groups] = [useUnitNames("department"), useUnitNames("group")];
-  const columns = columnsIn(words, { department: departments.titleOf, group: groups.titleOf });
+  const columns = columnsIn(words, { department: departments.titleOf, group: groups.titleOf }).map(
+    (each): Column<UserView> => (seldom.includes(each.key) ? { ...each, seldom: true } : each),
+  );
   const partial = {
     all: () => everybody(wanted),
     more: hasNextPage ? () => void fetchNextPage() : undefined,

@@ -30,6 +30,7 @@ export function UnitMembers({ unit }: { readonly unit: UnitView }) {
       <PeopleList
         name={say("unit.members")}
         narrow={{ [unit.kind]: unit.name }}
+        seldom={["reserved", "cards", "role", unit.kind === "department" ? "department" : "groups"]}
         empty={{ title: say("unit.members.none"), hint: say("unit.members.none.hint") }}
         tools={(chosen, done) => (
           <Allowed to="people.change">

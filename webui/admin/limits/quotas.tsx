@@ -129,7 +129,7 @@ function QuotaForm({ kind, name, quota }: QuotaOwnerProps & { readonly quota: Qu
       }}
     >
       <Stack gap="sm">
-        <SimpleGrid cols={{ base: 1, xs: 2 }} spacing="sm">
+        <SimpleGrid type="container" cols={{ base: 1, "340px": 2 }} spacing="sm">
           <Count label={say("quota.pages")} value={pages} change={setPages} />
           <Count label={say("quota.color")} value={color} change={setColor} />
           <MoneyInput label={say("quota.amount")} {...defined({ first: amount })} onAmount={setAmount} />
