@@ -16,7 +16,7 @@ export function stateLabelOf({ say, away }: Pick<Words, "say" | "away">, job: Jo
     if (job.login === undefined) return { tone: "waiting", word: say("job.unclaimed") };
     if (problem !== undefined) return { tone: "needs", word: say("admin.job.cannot") };
     if (job.away) return { tone: "unknown", word: away(job.away) };
-    return job.impressions === undefined ? { tone: "unknown", word: say("job.checking") } : { tone: "waiting", word: say("job.waiting") };
+    return job.impressions === undefined ? { tone: "unknown", word: say("job.checking") } : { tone: "held", word: say("job.waiting") };
   }
   if (job.away && job.endedAt === undefined) return { tone: "unknown", word: away(job.away) };
   if (review !== undefined) return { tone: "needs", word: say("admin.job.review") };

@@ -21,7 +21,7 @@ import { Section } from "./section.tsx";
 const atOnce = 12;
 
 const tones: Readonly<Record<TimelineEntry["state"], Tone>> = {
-  waiting: "waiting",
+  waiting: "held",
   printing: "ready",
   printed: "ready",
   "partly-printed": "needs",

@@ -59,6 +59,7 @@ export function Needs({ role, children }: { readonly role?: "alert"; readonly ch
 
 export const toneIcons: Readonly<Record<Tone, typeof IconHelpCircle>> = {
   ready: IconCircleCheck,
+  held: IconHourglass,
   waiting: IconHourglass,
   needs: IconAlertTriangle,
   cutoff: IconPlugConnectedX,

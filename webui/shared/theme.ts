@@ -43,10 +43,11 @@ export const theme = createTheme({
   shadows: { xs: "none", sm: "0 1px 3px rgb(21 27 39 / 12%)", md: "0 1px 3px rgb(21 27 39 / 12%)" },
 });
 
-/** Printers, boxes, devices, jobs: the same five everywhere, each with its icon and its word. */
-export type Tone = "ready" | "waiting" | "needs" | "cutoff" | "unknown";
+/** Printers, boxes, devices, jobs: the same everywhere, each with its icon and its word. `held` is the usual wait of a job: no warning. */
+export type Tone = "ready" | "held" | "waiting" | "needs" | "cutoff" | "unknown";
 export const toneColor: Readonly<Record<Tone, string>> = {
   ready: "green",
+  held: "gray",
   waiting: "yellow",
   needs: "red",
   cutoff: "violet",
