@@ -42,9 +42,11 @@ export const formatDate = (language: Language, at: number, zone?: string): strin
 export const formatWhen = (language: Language, at: number, zone?: string): string =>
   dateFormat(language, { dateStyle: "medium", timeStyle: "short" }, zone).format(at);
 
-/** The day alone: 1 janvier 2027. */
-export const formatDay = (language: Language, at: number, zone?: string): string =>
-  dateFormat(language, { dateStyle: "long" }, zone).format(at);
+/** The day alone: 1er janvier 2027 · 2 janvier 2027. */
+export const formatDay = (language: Language, at: number, zone?: string): string => {
+  const day = dateFormat(language, { dateStyle: "long" }, zone).format(at);
+  return language === "fr" ? day.replace(/^1(?=\s)/, "1er") : day;
+};
 
 const spans = { day: { dateStyle: "long" }, month: { month: "long", year: "numeric" }, year: { year: "numeric" } } as const;
 

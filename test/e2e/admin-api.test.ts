@@ -19,7 +19,7 @@ test("the API is read in French, found by a word, opened, and an example copied"
   await accessible();
   await page.getByLabel("Chercher un appel").fill("recrediter");
   await page.getByText("1 appel", { exact: true }).waitFor();
-  await page.getByRole("button", { name: /POST.*top-ups.*ou un jeton/ }).click();
+  await page.getByRole("button", { name: /POST.*top-ups.*ou avec un jeton/ }).click();
   const opened = page.getByRole("region", { name: /top-ups/ });
   await opened.getByText("dix-millièmes de l'unité monétaire").first().waitFor();
   await opened.getByText("Idempotency-Key", { exact: true }).waitFor();

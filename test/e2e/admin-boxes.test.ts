@@ -67,7 +67,7 @@ test("begun, let in, joined, let decide, removed: each told first, in one browse
   const { page } = first;
   await page.getByText("Ce boîtier travaille seul").waitFor();
   await see(first, "boxes-alone");
-  await press(page, "Commencer un ensemble avec ce boîtier");
+  await press(page, "Commencer un ensemble ici");
   await beside(page).getByText("Ce qui va se passer").waitFor();
   await see(first, "boxes-begin");
   await press(page, "Commencer et redémarrer");

@@ -150,7 +150,7 @@ test("from the code to the first charged page", { skip, timeout }, async (t) => 
 
   await heading(page, "Le boîtier est prêt");
   await page.getByText("Lecteur de cartes : hall").waitFor();
-  await hand.press("Imprimer une page d'essai");
+  await hand.press("Imprimer un essai");
   await page.getByText(/C'est imprimé\s: 0,(15|30)/).waitFor(); // the printer may have no colour
   await show(window, "8-ready");
   t.diagnostic(`${hand.acts} acts from the code to the first charged page`);

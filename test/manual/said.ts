@@ -7,7 +7,7 @@ const volatile: readonly (readonly [RegExp, string])[] = [
   [/(\/[^\s/]+)+\/quoin\.yaml/g, "FILE"],
   [/\/\S*quoin-e2e-[^\s/]+\/network\b/g, "FOLDER"],
   [/\b(simulated:|ipps?:\/\/|https?:\/\/)[^\s"')]+/g, "ADDRESS"],
-  [/\d{1,2} \p{L}{3,9}\.? \d{4}(,? \d{2}:\d{2}(:\d{2})?)?/gu, "DATE"],
+  [/\d{1,2}(er)? \p{L}{3,9}\.? \d{4}(,? \d{2}:\d{2}(:\d{2})?)?/gu, "DATE"],
   [
     /(\p{L}{3,9}\.? )?\b\d{1,2}(er)? (janv|févr|mars|avr|mai|juin|juil|août|sept|oct|nov|déc|Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Dec|Nov)\p{L}*\.?/gu,
     "DAY",

@@ -33,7 +33,7 @@ export function About() {
 }
 
 function This({ about }: { readonly about: AboutView }) {
-  const { say, date, language } = useWords();
+  const { say, when, language } = useWords();
   return (
     <Facts
       facts={[
@@ -41,7 +41,7 @@ function This({ about }: { readonly about: AboutView }) {
         [say("admin.box.name"), about.name],
         [say("about.id"), about.box],
         ["Node", about.node],
-        [say("admin.box.started"), `${date(about.startedAt)} · ${formatDuration(language, about.now - about.startedAt)}`],
+        [say("admin.box.started"), `${when(about.startedAt)} · ${formatDuration(language, about.now - about.startedAt)}`],
         [say("about.license"), about.license],
       ]}
     />

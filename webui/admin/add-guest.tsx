@@ -76,7 +76,7 @@ function Form({ made }: { readonly made: (guest: GuestView) => void }) {
 }
 
 function Slip({ guest: { user, code, page }, next }: { readonly guest: GuestView; readonly next: () => void }) {
-  const { say, money, date } = useWords();
+  const { say, money, when } = useWords();
   // The address by which this page was reached works for others, too.
   const address = window.location.hostname === "localhost" ? page : window.location.origin;
   return (
@@ -96,7 +96,7 @@ function Slip({ guest: { user, code, page }, next }: { readonly guest: GuestView
                   {code}
                 </strong>,
               ],
-              [say("guest.slip.until"), user.endsAt === undefined ? "" : date(user.endsAt)],
+              [say("guest.slip.until"), user.endsAt === undefined ? "" : when(user.endsAt)],
               [say("guest.slip.credit"), money(user.balance)],
             ]}
           />

@@ -8,11 +8,11 @@ import { Facts } from "./facts.tsx";
 
 /** Shows the condition of the box. `brief`: whether it works, without its numbers. */
 export function BoxFacts({ status, brief = false }: { readonly status: StatusView; readonly brief?: boolean }) {
-  const { say, date, language } = useWords();
+  const { say, date, when, language } = useWords();
   const { store, books, spool } = status;
   const size = (bytes: number): string => formatBytes(language, bytes);
   const sound = books.verified?.ok !== false && books.problem === undefined;
-  const checked = books.verified ? say("admin.box.verified", { at: date(books.verified.at) }) : say("admin.box.unverified");
+  const checked = books.verified ? say("admin.box.verified", { at: when(books.verified.at) }) : say("admin.box.unverified");
   const accounts =
     store.breaches.length === 0 ? (
       <State tone="ready">{say("admin.box.accounts.well")}</State>
@@ -35,7 +35,7 @@ export function BoxFacts({ status, brief = false }: { readonly status: StatusVie
           [say("admin.box.accounts"), accounts],
           [say("admin.box.books"), ledger],
           [say("admin.box.documents"), documents],
-          [say("admin.box.started"), date(status.startedAt)],
+          [say("admin.box.started"), when(status.startedAt)],
         ]}
       />
     );
@@ -44,7 +44,7 @@ export function BoxFacts({ status, brief = false }: { readonly status: StatusVie
       facts={[
         [say("admin.box.name"), status.name],
         [say("admin.box.version"), status.version],
-        [say("admin.box.started"), date(status.startedAt)],
+        [say("admin.box.started"), when(status.startedAt)],
         [say("admin.box.now"), date(status.now)],
         [say("admin.box.accounts"), accounts],
         [say("admin.box.store"), say("admin.box.entries", { n: store.keys, size: size(store.bytes) })],

@@ -14,7 +14,7 @@ const soonDays = 30;
 
 /** Shows the certificate in force: its source, names, issuer, end and fingerprint. */
 export function InForce({ view: { inForce, source } }: { readonly view: CertificateView }) {
-  const { say, date } = useWords();
+  const { say, when } = useWords();
   if (!inForce) return <Text>{say("admin.certificate.no-tls")}</Text>;
   const days = Math.floor((inForce.until - Date.now()) / dayMs);
   const renews = source !== "uploaded";
@@ -34,7 +34,7 @@ export function InForce({ view: { inForce, source } }: { readonly view: Certific
           [
             say("certificate.until"),
             <Group key="until" gap="xs">
-              {date(inForce.until)}
+              {when(inForce.until)}
               {renews && days >= 0 ? (
                 <Text span size="sm" c="dimmed">
                   {say("admin.certificate.renews")}

@@ -22,7 +22,7 @@ export function OrderCertificate({ acme, names }: { readonly acme: Acme; readonl
 }
 
 function Progress({ acme: { step, problem, nextAt } }: { readonly acme: NonNullable<Acme> }) {
-  const { say, date } = useWords();
+  const { say, when } = useWords();
   const again = useAct(() => ask("POST /api/v1/certificate/acme/order"));
   if (step)
     return (
@@ -32,7 +32,7 @@ function Progress({ acme: { step, problem, nextAt } }: { readonly acme: NonNulla
       </Group>
     );
   if (!problem)
-    return nextAt === undefined ? null : <Text role="status">{say("admin.certificate.order.renewal", { at: date(nextAt) })}</Text>;
+    return nextAt === undefined ? null : <Text role="status">{say("admin.certificate.order.renewal", { at: when(nextAt) })}</Text>;
   return (
     <Alert color="red" icon={<IconAlertTriangle aria-hidden />} role="alert">
       <Text style={{ overflowWrap: "anywhere" }}>{problem}</Text>
@@ -40,7 +40,7 @@ function Progress({ acme: { step, problem, nextAt } }: { readonly acme: NonNulla
         <Button variant="default" loading={again.isPending} onClick={() => again.mutate()}>
           {say("admin.certificate.order.again")}
         </Button>
-        {nextAt !== undefined && <Text size="sm">{say("admin.certificate.order.next", { at: date(nextAt) })}</Text>}
+        {nextAt !== undefined && <Text size="sm">{say("admin.certificate.order.next", { at: when(nextAt) })}</Text>}
       </Group>
       <ProblemNotice error={again.error} />
     </Alert>

@@ -11,7 +11,7 @@ import { useWords } from "../shared/words.tsx";
 import { Facts } from "./facts.tsx";
 
 export function OwnCertificate({ view: { authority, source, acme } }: { readonly view: CertificateView }) {
-  const { say, date } = useWords();
+  const { say, when } = useWords();
   return (
     <>
       <Text>{say("admin.certificate.own.what")}</Text>
@@ -19,7 +19,7 @@ export function OwnCertificate({ view: { authority, source, acme } }: { readonly
         <Facts
           facts={[
             [say("certificate.issuer"), authority.subject],
-            [say("certificate.until"), date(authority.until)],
+            [say("certificate.until"), when(authority.until)],
             [say("certificate.authority.fingerprint"), <Fingerprint key="print" of={authority.fingerprint} />],
           ]}
         />

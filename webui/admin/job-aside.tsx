@@ -43,7 +43,7 @@ export function JobAside({ number, close }: { readonly number: string | undefine
 
 function Job({ job, close }: { readonly job: WholeJob; readonly close: () => void }) {
   const words = useWords();
-  const { say, money, date, count, language, printerName } = words;
+  const { say, money, when, count, language, printerName } = words;
   const { tone, word } = stateLabelOf(words, job);
   const { createdAt, endedAt, price, charged, givenBack, bytes } = job;
   const why = job.sentence ?? whyOf(words, job);
@@ -61,13 +61,13 @@ function Job({ job, close }: { readonly job: WholeJob; readonly close: () => voi
           [say("admin.job.user"), job.login === undefined ? undefined : <Owner key="owner" login={job.login} />],
           [say("admin.job.sent-as"), job.login === job.named ? undefined : job.named],
           [say("acts.job.from"), job.address],
-          [say("acts.job.requested"), createdAt === undefined ? undefined : date(createdAt)],
-          [say("admin.job.ended"), endedAt === undefined ? undefined : date(endedAt)],
+          [say("acts.job.requested"), createdAt === undefined ? undefined : when(createdAt)],
+          [say("admin.job.ended"), endedAt === undefined ? undefined : when(endedAt)],
           [say("admin.job.price"), price === undefined ? undefined : money(price)],
           [say("admin.job.charged"), charged === undefined ? undefined : <Charged key="charged" amount={charged} job={job} />],
           [say("admin.job.by"), job.by],
           [say("admin.job.given-back"), givenBack === undefined ? undefined : money(givenBack)],
-          [say("acts.job.places"), job.places && <Places key="places" places={job.places} />],
+          [say("acts.job.places"), job.login === undefined ? undefined : job.places && <Places key="places" places={job.places} />],
           [say("admin.job.printer"), job.printer && printerName(job.printer)],
           [say("admin.job.activity"), job.activity],
           [say("acts.job.file"), job.title || undefined],
@@ -174,7 +174,7 @@ function Places({ places }: { readonly places: readonly JobPlace[] }) {
     <Stack gap={4} component="span">
       {places.map(({ printer, state, price, sentence }) => (
         <Text key={printer} component="span" {...(price === undefined ? { c: "dimmed", size: "sm" } : {})}>
-          {price === undefined ? `${printerName(printer)} : ${sentence}` : `${printerName(printer)} · ${money(price)} · ${wordOf(state)}`}
+          {price === undefined ? `${printerName(printer)} · ${sentence}` : `${printerName(printer)} · ${money(price)} · ${wordOf(state)}`}
         </Text>
       ))}
     </Stack>

@@ -65,7 +65,7 @@ function Verification() {
 const [runningMs, slowlyMs] = [500, 30_000];
 
 function Verified({ running, last }: ClientAnswer<Contract["GET /api/v1/ledger/verification/progress"]>) {
-  const { say, count, date } = useWords();
+  const { say, count, when } = useWords();
   if (running)
     return (
       <Stack gap="xs">
@@ -80,7 +80,7 @@ function Verified({ running, last }: ClientAnswer<Contract["GET /api/v1/ledger/v
   return (
     <Alert color={last.ok ? "green" : "red"} icon={last.ok ? <IconCircleCheck aria-hidden /> : <IconAlertTriangle aria-hidden />}>
       {last.ok ? say("ledger.right", { n: last.rows ?? 0 }) : last.sentence}
-      <Text size="sm">{say("verify.at", { at: date(last.at) })}</Text>
+      <Text size="sm">{say("verify.at", { at: when(last.at) })}</Text>
     </Alert>
   );
 }

@@ -75,7 +75,7 @@ const Act = ({ icon: Icon, act, press, label, ...look }: ActProps) => (
 );
 
 function Said({ printer }: { readonly printer: PrinterView }) {
-  const { say, date, language } = useWords();
+  const { say, when, language } = useWords();
   const wordOf = useWordOfPrinter();
   const { state, reasons, makeModel, color, duplex, askedAt, passesOn, evidence, countsNothing } = printer;
   const can = [
@@ -99,7 +99,7 @@ function Said({ printer }: { readonly printer: PrinterView }) {
           [
             say("admin.printer.counts"),
             evidence
-              ? say("admin.printer.calibrated", { at: date(evidence.calibratedAt) })
+              ? say("admin.printer.calibrated", { at: when(evidence.calibratedAt) })
               : say(passesOn ? "admin.printer.passes-on" : countsNothing ? "admin.printer.counts-nothing" : "admin.printer.uncalibrated"),
           ],
         ]}

@@ -9,7 +9,7 @@ import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 
 export function Screens({ terminal }: { readonly terminal: string }) {
-  const { say, date } = useWords();
+  const { say, when } = useWords();
   const params = { terminal };
   const { data } = useQuery({
     queryKey: ["screens", terminal],
@@ -29,7 +29,7 @@ export function Screens({ terminal }: { readonly terminal: string }) {
       {data?.screens.length === 0 && <Text>{say("admin.screens.none")}</Text>}
       {data?.screens.map(({ id, createdAt }) => (
         <Group key={id} justify="space-between" wrap="nowrap">
-          <Text className="figures">{say("admin.screens.since", { at: date(createdAt) })}</Text>
+          <Text className="figures">{say("admin.screens.since", { at: when(createdAt) })}</Text>
           <Button variant="default" size="xs" onClick={() => unbind.mutate(id)}>
             {say("admin.screens.unbind")}
           </Button>

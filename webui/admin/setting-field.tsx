@@ -69,10 +69,10 @@ export function SettingField({ setting, typed, error, type }: Props) {
 }
 
 function Changed({ setting: { changed } }: { readonly setting: SettingView }) {
-  const { say, date } = useWords();
+  const { say, when } = useWords();
   return (
     <Badge variant="light" c="var(--mantine-color-text)" tt="none" fw={500} size="lg" maw="100%">
-      {changed ? say("settings.changed.by", { by: changed.by, at: date(changed.at) }) : say("settings.changed")}
+      {changed ? say("settings.changed.by", { by: changed.by, at: when(changed.at) }) : say("settings.changed")}
     </Badge>
   );
 }
@@ -96,6 +96,9 @@ function Back({ setting, typed, type }: Pick<Props, "setting" | "typed" | "type"
 }
 
 const short = (text: string): string => (text.length > 40 ? `${text.slice(0, 40)}…` : text);
+
+/** An example as it is typed into a field: the quotes around a text and the brackets around plain names belong to the file. */
+const asTyped = (example: string): string => example.replace(/^"(.*)"$|^\[([\w.@\\, -]+)\]$/, "$1$2");
 
 interface FieldProps {
   readonly setting: SettingView;
@@ -122,7 +125,7 @@ function Field({ setting: { kind, options = [], optionLabels = options, secret, 
         <Textarea
           {...common}
           value={shown}
-          placeholder={example}
+          placeholder={asTyped(example)}
           autosize
           minRows={2}
           maxRows={16}
@@ -139,7 +142,7 @@ function Field({ setting: { kind, options = [], optionLabels = options, secret, 
           autoComplete="off"
           spellCheck={false}
           value={shown}
-          placeholder={example}
+          placeholder={asTyped(example)}
           onChange={(event) => change(event.currentTarget.value)}
         />
       );

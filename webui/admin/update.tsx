@@ -16,7 +16,7 @@ import { Section } from "./section.tsx";
 const askEveryMs = 5_000;
 
 export function Update() {
-  const { say, date } = useWords();
+  const { say, when } = useWords();
   const { data } = useQuery({
     queryKey: ["update"],
     queryFn: () => ask("GET /api/v1/update"),
@@ -32,7 +32,7 @@ export function Update() {
         <>
           <Facts
             facts={[
-              [say("update.running"), `${running.version} (${date(running.built)})`],
+              [say("update.running"), `${running.version} (${when(running.built)})`],
               ...(last === undefined ? [] : [[say("update.last"), last.sentence] as const]),
             ]}
           />

@@ -7,7 +7,7 @@ import { useWords } from "../shared/words.tsx";
 import { Folded } from "./folded.tsx";
 
 export function Browsers() {
-  const { say, date } = useWords();
+  const { say, when } = useWords();
   const client = useQueryClient();
   const { data } = useQuery({ queryKey: ["me", "browsers"], queryFn: () => ask("GET /api/v1/me/browsers") });
   const { mutate, error } = useMutation({
@@ -21,7 +21,7 @@ export function Browsers() {
           <div style={{ minWidth: 0 }}>
             <Text lineClamp={1}>{nameOf(agent) || address}</Text>
             <Text size="sm" c="dimmed">
-              {`${address} · ${date(createdAt)}`}
+              {`${address} · ${when(createdAt)}`}
             </Text>
           </div>
           {current ? (

@@ -78,7 +78,7 @@ interface OneProps {
 
 /** Removal of a card, which cannot be undone without it, so it is confirmed. */
 function One({ card: { ends, addedAt }, remove }: OneProps) {
-  const { say, date } = useWords();
+  const { say, when } = useWords();
   const [asked, setAsked] = useState(false);
   return (
     <Group justify="space-between">
@@ -88,7 +88,7 @@ function One({ card: { ends, addedAt }, remove }: OneProps) {
           <Text className="figures">{ends === undefined ? say("portal.card.plain") : say("portal.card", { ends })}</Text>
           {addedAt !== undefined && (
             <Text size="sm" c="dimmed">
-              {say("portal.card.since", { date: date(addedAt) })}
+              {say("portal.card.since", { date: when(addedAt) })}
             </Text>
           )}
         </div>

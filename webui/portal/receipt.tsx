@@ -55,7 +55,7 @@ function Sheet({ receipt }: { readonly receipt: ReceiptView }) {
       <Stack>
         {issuer !== undefined && <Text>{issuer}</Text>}
         <Title order={1} size="h3" className="figures">
-          {say("portal.receipt.number", { number: till ?? number })}
+          {say("portal.receipt.number", { number: String(till ?? number) })}
         </Title>
         {till !== undefined && <Text>{say("till.duplicate")}</Text>}
         <Table withRowBorders={false} verticalSpacing={4} horizontalSpacing={0}>

@@ -66,7 +66,7 @@ interface TrustView {
 }
 
 function TrustSteps({ trust: { box, source, https, authority } }: { readonly trust: TrustView }) {
-  const { say, date } = useWords();
+  const { say, when } = useWords();
   if (!https || !authority) return <Text>{say("trust.no-tls", { box })}</Text>;
   return (
     <>
@@ -75,7 +75,7 @@ function TrustSteps({ trust: { box, source, https, authority } }: { readonly tru
         <Text>{say("trust.compare")}</Text>
         <Fingerprint of={authority.fingerprint} />
         <Text size="sm" c="dimmed">
-          {`${authority.subject} · ${say("trust.until", { at: date(authority.until) })}`}
+          {`${authority.subject} · ${say("trust.until", { at: when(authority.until) })}`}
         </Text>
       </Step>
       <Step title={say("trust.second")}>

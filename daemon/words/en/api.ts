@@ -15,7 +15,7 @@ export const api = {
   "api.who.anyone": "anyone",
   "api.who.person": "anyone signed in",
   "api.who.kiosk": "a linked screen",
-  "api.who.operator": "those whose role allows it, or a token",
+  "api.who.operator": "by role, or with a token",
   "api.who.owner": "only on the box",
   "api.parameters": "Parameters",
   "api.body": "Request",

@@ -81,7 +81,7 @@ export const firstRun = {
   "first-run.more.system": "Certificate and name of the box",
   "first-run.test": "Try it",
   "first-run.test.hint": "{person} prints three pages and pays for them.",
-  "first-run.test.print": "Print a test page",
+  "first-run.test.print": "Print a test",
   "first-run.test.title": "Test page",
   "first-run.test.waits": "Printing…",
   "first-run.test.printed": "Printed: {amount} charged.",

@@ -152,6 +152,7 @@ export const limits = {
   "rule.do.two-sided": "Print on both sides",
   "rule.do.refuse": "Don't print",
   "rule.do.ask": "Ask first",
+  "rule.do.saying": "{action}: “{message}”",
   "rule.do.suggest": "Suggest another printer",
   "rule.do.redirect": "Print elsewhere",
   "rule.do.activity": "Set the activity",

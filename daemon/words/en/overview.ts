@@ -17,7 +17,7 @@ export const overview = {
   "overview.none": "No prints in the last thirty days.",
   "overview.none.hint": "Pages and money will appear here.",
   "overview.waiting": "Now",
-  "overview.works": "Working",
+  "overview.works": "Printers and box",
   "overview.more": { one: "Show {n} more", other: "Show {n} more" },
   "overview.printers": { one: "{n} printer", other: "All {n} printers" },
   "overview.command": "On the machine, as administrator",

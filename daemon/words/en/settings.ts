@@ -4,7 +4,7 @@ export const settings = {
   currency: { label: "Currency", what: "The currency of all amounts." },
   timeZone: { label: "Time zone", what: "Empty: the machine's own." },
   names: {
-    label: "Names of the box",
+    label: "Names on the network",
     what: "The address people type, the same for all boxes. The first one is used in links and QR codes.",
   },
   language: { label: "Default language", what: "If the browser doesn't name its own." },

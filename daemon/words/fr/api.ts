@@ -18,7 +18,7 @@ export const api: Translation<typeof english> = {
   "api.who.anyone": "tout le monde",
   "api.who.person": "personne connectée",
   "api.who.kiosk": "un écran lié",
-  "api.who.operator": "qui en a le droit par son rôle, ou un jeton",
+  "api.who.operator": "selon le rôle, ou avec un jeton",
   "api.who.owner": "sur le boîtier seulement",
   "api.parameters": "Paramètres",
   "api.body": "Envoi",

@@ -54,7 +54,7 @@ export const boxes: Translation<typeof source> = {
   "boxes.back": "Retour",
   "boxes.observes": "Pour gérer l'ensemble, ouvrez la console d'un boîtier principal.",
 
-  "boxes.begin": "Commencer un ensemble avec ce boîtier",
+  "boxes.begin": "Commencer un ensemble ici",
   "boxes.begin.act": "Commencer et redémarrer",
   "boxes.begin.what": "Comptes, crédit, réglages et impressions en attente sont conservés.",
   "boxes.begin.what.main": "Ce boîtier devient le premier boîtier principal.",

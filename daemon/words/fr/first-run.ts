@@ -83,7 +83,7 @@ export const firstRun: Translation<typeof english> = {
   "first-run.more.system": "Certificat et nom du boîtier",
   "first-run.test": "Essayer",
   "first-run.test.hint": "{person} imprime trois pages et les paie.",
-  "first-run.test.print": "Imprimer une page d'essai",
+  "first-run.test.print": "Imprimer un essai",
   "first-run.test.title": "Page d'essai",
   "first-run.test.waits": "Impression en cours…",
   "first-run.test.printed": "C'est imprimé : {amount} débités.",

@@ -154,6 +154,7 @@ export const limits: Translation<typeof english> = {
   "rule.do.two-sided": "Imprimer recto verso",
   "rule.do.refuse": "Ne pas imprimer",
   "rule.do.ask": "Demander d'abord",
+  "rule.do.saying": "{action} : « {message} »",
   "rule.do.suggest": "Proposer une autre imprimante",
   "rule.do.redirect": "Imprimer ailleurs",
   "rule.do.activity": "Fixer l'activité",

@@ -12,7 +12,7 @@ export const nightlyBackup: Translation<typeof english> = {
   "backup.nightly.kept": "Laissez vide pour ne rien changer.",
   "backup.nightly.passphrase": "Phrase secrète des sauvegardes de nuit",
   "backup.nightly.passphrase.hint": "12 caractères au moins. Laissez vide : le boîtier choisit une clé.",
-  "backup.nightly.keep": "Sauvegardes à garder",
+  "backup.nightly.keep": "Nombre à garder",
   "backup.nightly.apart": "Notez la phrase secrète sur papier, loin du boîtier et des sauvegardes. Rien ne s'ouvre sans elle.",
   "backup.nightly.set": "Sauvegarder chaque nuit",
   "backup.nightly.save": "Enregistrer",

@@ -20,7 +20,7 @@ export const overview: Translation<typeof source> = {
   "overview.none": "Aucune impression ces trente derniers jours.",
   "overview.none.hint": "Les pages et l'argent s'afficheront ici.",
   "overview.waiting": "En ce moment",
-  "overview.works": "Fonctionne",
+  "overview.works": "Imprimantes et boîtier",
   "overview.more": { one: "Voir {n} autre", other: "Voir les {n} autres" },
   "overview.printers": { one: "{n} imprimante", other: "Toutes les {n} imprimantes" },
   "overview.command": "Sur la machine, en administrateur",

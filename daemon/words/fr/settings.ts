@@ -21,7 +21,7 @@ export const settings: Readonly<Record<keyof typeof source, French>> = {
     mustBe: "un nom de la liste IANA, tel que Europe/Paris",
   },
   names: {
-    label: "Noms du boîtier",
+    label: "Noms sur le réseau",
     what: "L'adresse que tapent les gens, la même pour tous les boîtiers. Le premier nom figure dans les liens et QR codes.",
     mustBe: "une liste de noms",
   },

@@ -6,6 +6,7 @@ import { money, parseMoney, showMoney } from "../../../daemon/domain/money.ts";
 import {
   formatAmount,
   formatCount,
+  formatDay,
   formatDate,
   formatMoney,
   formatSpan,
@@ -40,6 +41,12 @@ test("a closed day, month and year are named as people name them", () => {
     (["day", "month", "year"] as const).map((span) => formatSpan("fr", span, at, "UTC")),
     ["1 novembre 2026", "novembre 2026", "2026"],
   );
+});
+
+test("the first of a month is an ordinal in French, and no other day is", () => {
+  const days = (language: "fr" | "en"): string[] => [1, 11].map((day) => formatDay(language, Date.UTC(2027, 0, day), "UTC"));
+  assert.deepEqual(days("fr"), ["1er janvier 2027", "11 janvier 2027"]);
+  assert.deepEqual(days("en"), ["1 January 2027", "11 January 2027"]);
 });
 
 test("no amount of money loses or gains a digit on its way to the reader", () => {

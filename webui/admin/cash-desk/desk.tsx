@@ -36,7 +36,7 @@ export function CashDesk() {
   const till = here.find(({ name }) => name === search.get("till")) ?? here.find(({ open }) => open?.by === login) ?? here[0];
   return (
     <>
-      <PageHead title={till ? till.title : say("admin.page.cash-desk")}>
+      <PageHead title={till ? say("till.named", { name: till.title }) : say("admin.page.cash-desk")}>
         {here.length > 1 && (
           <Select
             aria-label={say("till.choose")}

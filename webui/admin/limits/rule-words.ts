@@ -67,7 +67,9 @@ export function actionIn({ say }: Pick<Words, "say">, { action }: Pick<Rule, "ac
       return say("rule.do.price.at", { percent: action.permille / 10 });
     case "refuse":
     case "ask":
-      return action.message === undefined ? say(`rule.do.${action.do}`) : `${say(`rule.do.${action.do}`)} : « ${action.message} »`;
+      return action.message === undefined
+        ? say(`rule.do.${action.do}`)
+        : say("rule.do.saying", { action: say(`rule.do.${action.do}`), message: action.message });
     default:
       return say(`rule.do.${action.do}`);
   }
