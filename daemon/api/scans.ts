@@ -155,7 +155,7 @@ function kioskScanView(deps: Deps, terminal: TerminalName, language: Language): 
 
 function costOf({ accounting }: Deps, { scanner, user, pages }: TerminalScan): Pick<KioskScanView, "price" | "counted"> {
   const price = accounting.ask({ name: "scan-price", copier: scanner as string as CopierName, user, pages });
-  return { price, ...defined({ counted: countsScans(accounting, scanner) || undefined }) };
+  return { price, ...defined({ counted: countsScans(accounting, scanner, true) || undefined }) };
 }
 
 /** Scans of the people whom the caller may see, and those of nobody. */

@@ -43,9 +43,9 @@ export class ScanBookings {
 
   async #book(): Promise<void> {
     const { store, accounting, box, nextNumber, title, log } = this.#parts;
-    for (const { id, scanner, owner: user, pages = 0, faxTo, problem } of store.unbooked()) {
+    for (const { id, scanner, owner: user, pages = 0, faxTo, problem, isFromTerminal = false } of store.unbooked()) {
       if (user === undefined) continue;
-      if (!countsScans(accounting, scanner)) {
+      if (!countsScans(accounting, scanner, isFromTerminal)) {
         const service = faxTo === undefined ? ("scan" as const) : ("fax" as const);
         const booked = await accounting
           .propose({

@@ -18,11 +18,12 @@ export const scannersOf = (accounting: State): readonly Scanner[] =>
     return copier ? { ...defined({ title: copier.title, address: copier.address, terminal: copier.terminal }), ...scanner } : scanner;
   });
 
-/** Says whether the pages are booked by the machine's own counters. */
-export function countsScans(accounting: State, name: string): boolean {
+/** Says whether the pages are booked by the machine's own counters. A scan that a terminal started has no user code. */
+export function countsScans(accounting: State, name: string, isFromTerminal: boolean): boolean {
   const copier = copierOf(accounting, name);
   if (!copier) return false;
-  if (copier.interface === "codes" || copier.address.startsWith("simulated:")) return true;
+  if (copier.interface === "codes") return !isFromTerminal;
+  if (copier.address.startsWith("simulated:")) return true;
   const maker = makerNamed(copier.profile);
   return copier.interface === "counters" && ("named" in maker ? maker.named.scan : maker.instances.scan) !== undefined;
 }

@@ -121,7 +121,7 @@ export class Scans {
     const about = { scanner, name: this.#nameOf(name, format), near, ...(isCut ? { isCut } : {}) };
     const to = faxTo === undefined ? incoming.to : ("fax" as const);
     const scan = await arriving
-      .end(format, { ...about, ...defined({ pages, owner: theirs, to, faxTo, isHeld }) })
+      .end(format, { ...about, ...defined({ pages, owner: theirs, to, faxTo, isHeld, isFromTerminal: isHeld }) })
       .catch(async (error: unknown) => {
         await arriving.abort();
         throw error;

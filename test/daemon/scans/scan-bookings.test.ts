@@ -38,6 +38,11 @@ test("a scan that the copier's counters or codes count is not booked a second ti
   assert.deepEqual(await proposedFor({ interface: "codes", profile: "ricoh" }), []);
 });
 
+test("a scan that a terminal started at a copier with codes is booked: the copier knows no code for it", async () => {
+  assert.equal((await proposedFor({ interface: "codes", profile: "ricoh" }, { isFromTerminal: true })).length, 1);
+  assert.deepEqual(await proposedFor({ interface: "counters", profile: "kyocera" }, { isFromTerminal: true }), []);
+});
+
 test("where the copier counts no scans, their pages are booked when they are taken in", async () => {
   for (const copier of [{ interface: "counters", profile: "standard" }, { interface: "coin-box" }, { interface: "none" }] as const)
     assert.deepEqual(
