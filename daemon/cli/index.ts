@@ -25,7 +25,7 @@ import { copierCommands } from "./copiers.ts";
 import { scanCommands } from "./scans.ts";
 import { nightlyBackupCommand } from "./nightly-backup.ts";
 import { orderCommands } from "./orders.ts";
-import { parsing } from "./parsing.ts";
+import { withParsing } from "./parsing.ts";
 import { paymentCommands } from "./payments.ts";
 import { privacyCommands } from "./privacy.ts";
 import { priceCommands } from "./prices.ts";
@@ -135,8 +135,7 @@ function grammar(argv: readonly string[], language: Language, io: Io, run: RunCo
     throw new Usage(say(language, "cli.usage.run"));
   });
   for (const noun of nouns) cli = noun(cli, run, language);
-  return cli
-    .parserConfiguration(parsing)
+  return withParsing(cli)
     .strict()
     .demandCommand(1, 1, say(language, "cli.usage.command"), say(language, "cli.usage.command"))
     .version(io.version)

@@ -182,6 +182,16 @@ test("each of several logins joins a group, also beside an option that is given 
   assert.equal(it.box.deps.accounting.ask({ name: "unit", kind: "group", unit: "choir" })?.members, 2);
 });
 
+test("an option for a list takes each value that is given, and any other option the last one", async () => {
+  await at("order", "room", "on", "--papers", "Ivory=0.10", "--papers", "Card=0.20", "Blue=0.05");
+  const { papers } = it.box.deps.accounting.ask({ name: "print-room" });
+  assert.deepEqual(
+    papers.map(({ name }) => name),
+    ["Ivory", "Card", "Blue"],
+  );
+  assert.equal(JSON.parse(await at("user", "add", "zed", "--name", "Z", "--name", "Zed", "--json")).name, "Zed");
+});
+
 test("a box that dies while it releases: the paper may be out, and the list will tell", async () => {
   it.box.printsAtOnce = false;
   const job = it.box.hold("Late", it.box.deps.accounting.ask({ name: "user-by-login", login: "ann" })?.id);
