@@ -402,7 +402,18 @@ export const configSchema = section({
       example: "[{ name: hall, printers: [hall] }]",
       entry: { kind: "list" },
     }),
-  log: section({ level: oneOf(["debug", "info", "warn", "error"], "info", "The least important lines that are logged.") }),
+  log: section({
+    level: oneOf(["debug", "info", "warn", "error"], "info", "The least important lines that are logged."),
+    syslog: z
+      .string()
+      .regex(/^((udp|tcp):\/\/)?([A-Za-z0-9][A-Za-z0-9.-]{0,252}|\[[0-9A-Fa-f:]{2,45}\])(:\d{1,5})?$/)
+      .optional()
+      .meta({
+        what: "The site's syslog server, which gets every line of the log, unencrypted (RFC 5424); by UDP and at port 514 unless the address says otherwise. Absent: none.",
+        mustBe: "udp://HOST:PORT or tcp://HOST:PORT",
+        example: "tcp://logs.school.example:514",
+      }),
+  }),
 });
 
 export type Config = z.output<typeof configSchema>;

@@ -37,6 +37,7 @@ export const takenAtOnce: ReadonlySet<string> = new Set([
   ...["box.name", "language", "names", "network.proxy", "receipts.issuer", "paper.sheetsPerTree", "paper.source"],
   "people.printFromAnywhere",
   "clouds.nextcloud",
+  "log.syslog",
   "mail.anomalies",
   ...["mail", "mail.second", "mail.third"].flatMap((section) =>
     ["server", "port", "encryption", "user", "password", "sender"].map((name) => `${section}.${name}`),

@@ -22,6 +22,7 @@ import { cannotListen, placesOf, portsOf } from "./adapters/listen-addresses.ts"
 import { openTerminals } from "./adapters/start-terminals.ts";
 import { setTerminals } from "./adapters/start-terminals.ts";
 import { identify, refuseLostStore } from "./identity.ts";
+import { forwardLog } from "./network/log-forwarding.ts";
 import { type RestartState, nextLife } from "./restart-state.ts";
 import { closeEndedUsers } from "./people/closing.ts";
 import { bookDueGrants } from "./people/due-grants.ts";
@@ -139,10 +140,12 @@ async function startOnce(options: BoxOptions, before: RestartState | undefined, 
     ...defined({ undone }),
   });
   const kept = await keepLog(options.data);
-  const log = createLog({ level: settings.config.log.level, sink: andStderr(kept) });
+  const forwarding = forwardLog(settings.config, clock);
+  const log = createLog({ level: settings.config.log.level, sink: andStderr(kept, forwarding) });
   if (undone !== undefined) log.error("changed settings do not let the box start and were undone", { problem: undone });
   if (restored.is === "undone") log.error("the restore failed, and the data from before is in force", { problem: restored.why });
   const shutdown = createShutdown({ clock, log });
+  shutdown.add("syslog", forwarding.stop);
   try {
     const box = await build(options, { settings, money, kept, restored }, log, shutdown, before);
     if (restored.is === "proving") await settle(options.data);

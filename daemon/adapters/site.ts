@@ -7,7 +7,7 @@ import type { LocaleService, SiteNetwork } from "../api/site.ts";
 import { refuse } from "../domain/refusal.ts";
 import { networkFacts } from "../network/facts.ts";
 import { type Network, openNetwork } from "../network/network.ts";
-import { tryName, tryProxy, tryTime } from "../network/tests.ts";
+import { hostAndPort, tryBoxName, tryName, tryProxy, tryTime } from "../network/tests.ts";
 import { testDocument } from "../printing/printers/calibration.ts";
 import { createDiscovery } from "../printing/printers/discovery/index.ts";
 import { allInterfaces, loopback, type SearchedInterfaces } from "../printing/printers/discovery/interfaces.ts";
@@ -88,7 +88,7 @@ export const siteDeps = (
 const target = "example.org";
 
 /** `wanted`: what the settings say now. */
-const siteNetwork = (network: Network, wanted: () => Pick<Config, "network">, clock: Clock): SiteNetwork => ({
+const siteNetwork = (network: Network, wanted: () => Pick<Config, "network" | "box">, clock: Clock): SiteNetwork => ({
   mayChange: network.mayChange,
   plan: () => network.plan(),
   pending: () => network.pending(),
@@ -97,6 +97,11 @@ const siteNetwork = (network: Network, wanted: () => Pick<Config, "network">, cl
   facts: networkFacts,
   proxy: () => wanted().network.proxy,
   tryName,
+  tryBoxName: async (name, others) => {
+    const own = (await networkFacts()).interfaces.flatMap(({ addresses }) => addresses.map((address) => address.replace(/\/.*/, "")));
+    return tryBoxName(name, [...own, ...others.map((address) => hostAndPort(address, 0).host)]);
+  },
+  trySyslog: async (address) => (await import("../network/syslog.ts")).trySyslog({ address, boxName: () => wanted().box.name, clock }),
   tryTime: (server) => tryTime(server, clock),
   tryProxy: (asked) => tryProxy(asked, target, clock),
 });

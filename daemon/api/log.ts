@@ -6,6 +6,7 @@ import { plain, wordsIn } from "../domain/plain.ts";
 import { writtenLine } from "../runtime/log-line.ts";
 import { machine } from "../runtime/machine.ts";
 import type { LogLine, logRoutes } from "./contract/log.ts";
+import { withoutLogins } from "../runtime/log.ts";
 import type { Deps } from "./deps.ts";
 import { findings } from "./findings.ts";
 import type { Handlers } from "./handler.ts";
@@ -67,10 +68,7 @@ async function* fitting({ kept }: Pick<Deps, "kept">, wanted: LogFilter): AsyncG
   }
 }
 
-/** An address may hold a login and a password: of printers, of a proxy. */
-const bare = (text: string): string => text.replaceAll(/\/\/[^/@\s"]*@/g, "//");
-
-const json = (value: unknown): string => bare(`${JSON.stringify(value, undefined, 2)}\n`);
+const json = (value: unknown): string => withoutLogins(`${JSON.stringify(value, undefined, 2)}\n`);
 
 const printersOf = ({ accounting }: Deps, conditions: readonly { readonly name: string }[]): object[] =>
   accounting
@@ -85,5 +83,5 @@ async function newestLog({ kept }: Deps): Promise<string> {
     if (bytes > mostLogBytes) break;
     lines.push(line);
   }
-  return bare(lines.reverse().join("\n"));
+  return withoutLogins(lines.reverse().join("\n"));
 }

@@ -19,6 +19,7 @@ export const networkHandlers: Handlers<typeof networkRoutes> = {
       nameServers: [...nameServers],
       timeServers: [...timeServers],
       ...defined({ proxy: deps.network.proxy(), plan, unconfirmed: deps.network.pending() }),
+      ...defined({ syslog: deps.settings.config.log.syslog, publicName: deps.certificates.publicName }),
       mayChange: deps.network.mayChange,
       now: deps.clock.now(),
       zone: deps.zone,
@@ -41,12 +42,16 @@ export const networkHandlers: Handlers<typeof networkRoutes> = {
   "POST /api/v1/network/confirmation": async (deps, { body }) => (await deps.network.confirm(body.token)) ?? { done: true },
 
   "POST /api/v1/network/trial": async (deps, { body, language }) => {
-    const tried =
-      body.try === "name"
-        ? await deps.network.tryName(body.what, body.server)
-        : body.try === "time"
-          ? await deps.network.tryTime(body.what)
-          : await deps.network.tryProxy(body.what);
+    const { network, accounting } = deps;
+    const boxAddresses = (): string[] =>
+      accounting.ask({ name: "boxes" }).flatMap(({ addresses = [], removed }) => (removed ? [] : addresses));
+    const tried = await {
+      name: () => network.tryName(body.what, body.server),
+      time: () => network.tryTime(body.what),
+      proxy: () => network.tryProxy(body.what),
+      syslog: () => network.trySyslog(body.what),
+      "box-name": () => network.tryBoxName(body.what, boxAddresses()),
+    }[body.try]();
     return { ok: tried.ok, sentence: sentenceOf(language, tried) };
   },
 

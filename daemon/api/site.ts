@@ -41,6 +41,9 @@ export interface SiteNetwork extends Pick<Network, "mayChange" | "plan" | "pendi
   /** Proxy of the settings; absent: none. */
   proxy(): string | undefined;
   tryName(name: string, server: string | undefined): Promise<NetworkTestResult>;
+  /** `others`: `host:port` of the boxes of its cluster. */
+  tryBoxName(name: string, others: readonly string[]): Promise<NetworkTestResult>;
+  trySyslog(address: string): Promise<NetworkTestResult>;
   tryTime(server: string): Promise<NetworkTestResult>;
   tryProxy(proxy: string): Promise<NetworkTestResult>;
 }

@@ -28,6 +28,11 @@ export type NetworkTestCode =
   | "proxy-password"
   | "proxy-refuses"
   | "proxy-silent"
+  | "syslog-taken"
+  | "syslog-sent"
+  | "syslog-silent"
+  | "name-of-box"
+  | "name-elsewhere"
   | "host-unknown";
 
 /** By this name server, or by the machine's own where none is named. */
@@ -43,6 +48,16 @@ export async function tryName(name: string, server: string | undefined): Promise
     const silent = code === "ETIMEOUT" || code === "ECONNREFUSED" || code === "EAI_AGAIN" || code === "ESERVFAIL" || code === "EREFUSED";
     return { ok: false, said: silent ? "name-silent" : "name-unknown", facts: { name } };
   }
+}
+
+/** Tests a name that people are to reach the boxes by. `hosts`: addresses or names of all boxes. */
+export async function tryBoxName(name: string, hosts: readonly string[]): Promise<NetworkTestResult> {
+  const found = await lookup(name, { all: true }).catch(() => undefined);
+  if (found === undefined) return { ok: false, said: "name-unknown", facts: { name } };
+  const ours = new Set(await Promise.all(hosts.map(addressOf)));
+  const addresses = found.map(({ address }) => address);
+  const ok = addresses.some((address) => ours.has(address));
+  return { ok, said: ok ? "name-of-box" : "name-elsewhere", facts: { name, address: addresses.slice(0, 3).join(", ") } };
 }
 
 async function resolveAt(server: string, name: string): Promise<string[]> {

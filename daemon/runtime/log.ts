@@ -40,11 +40,14 @@ export interface LogSink {
 
 const stderr = pino.destination({ fd: 2, sync: true });
 
-/** Adds a destination to stderr. */
-export const andStderr = (other: LogSink): LogSink => ({
+/** Takes logins and passwords out of the addresses in a text that leaves the box: those of printers, of a proxy. */
+export const withoutLogins = (text: string): string => text.replaceAll(/\/\/[^/@\s"]*@/g, "//");
+
+/** Adds destinations to stderr. */
+export const andStderr = (...others: readonly LogSink[]): LogSink => ({
   write: (line) => {
     stderr.write(line);
-    other.write(line);
+    for (const other of others) other.write(line);
   },
 });
 

@@ -1,18 +1,23 @@
 // Tests an appliance's network form in a real browser. The box writes into a folder of the test, which no system reads.
 import assert from "node:assert/strict";
+import { createSocket } from "node:dgram";
+import { once } from "node:events";
 import { mkdtemp } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { needs } from "../setup/tools.ts";
-import { removeDirectory } from "./box-process.ts";
+import { removeDirectory, until } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
 import { consoleAt } from "./console.ts";
 import { hall } from "./hall.ts";
 
 const skip = needs("chromium-headless-shell");
 
-test("a fixed address survives a new time server, and DHCP in a VLAN has to be confirmed", { skip, timeout }, async (t) => {
+test("a fixed address survives a new time server, and DHCP in a VLAN has to be confirmed; a syslog server is tried", {
+  skip,
+  timeout,
+}, async (t) => {
   const directory = await mkdtemp(join(tmpdir(), "quoin-network-"));
   t.after(() => removeDirectory(directory));
   const { box } = await hall(t, { box: { config: `network:\n  directory: ${JSON.stringify(directory)}\n` } });
@@ -22,7 +27,21 @@ test("a fixed address survives a new time server, and DHCP in a VLAN has to be c
   await box.client.call("PUT /api/v1/network", { body: { fixed: { ...fixed, vlan: 20 }, nameServers, timeServers: [] } });
   await box.client.call("POST /api/v1/network/confirmation", { body: { token: (await shown()).unconfirmed ?? "" } });
 
+  const syslog = createSocket("udp4").bind(0, "127.0.0.1");
+  t.after(() => syslog.close());
+  await once(syslog, "listening");
+  const lines: string[] = [];
+  syslog.on("message", (line) => lines.push(String(line)));
+  const logged = (pattern: RegExp) => until(`a line with ${pattern}`, async () => lines.find((line) => pattern.test(line)));
+  await box.client.call("PATCH /api/v1/settings", { body: { values: { "log.syslog": `127.0.0.1:${syslog.address().port}` } } });
+  await assert.rejects(box.client.call("POST /api/v1/update", { document: Buffer.from("none") }));
+  await logged(/^<28>1 .*an update was refused/);
+
   const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/network");
+  await page.getByRole("button", { name: /Essayer.*Serveur syslog/ }).click();
+  await page.getByText(/Ligne d'essai envoyée/).scrollIntoViewIfNeeded();
+  await logged(/test from the console/);
+  await picture("admin-network-syslog");
   const apply = page.getByRole("button", { name: "Appliquer" });
   await page.getByLabel("Serveurs de temps (NTP)").fill("ntp.school.example");
   await apply.click();
@@ -39,6 +58,7 @@ test("a fixed address survives a new time server, and DHCP in a VLAN has to be c
   await page.getByText("La nouvelle adresse reste à confirmer").waitFor();
   await accessible();
   await page.setViewportSize({ width: 390, height: 844 });
+  await page.getByLabel("Proxy", { exact: true }).first().scrollIntoViewIfNeeded();
   await picture("admin-phone-network-unconfirmed");
   await page.getByRole("link", { name: "Garder cette adresse" }).click();
   await page.getByText("La nouvelle adresse est confirmée.").waitFor();

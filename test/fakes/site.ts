@@ -22,6 +22,8 @@ export const standingStill = (
     confirm: async () => ({ refused: "network-not-pending" }),
     facts: async () => ({ name: "corridor", interfaces: [], nameServers: [], timeServers: [] }),
     tryName: async (name) => ({ ok: false, said: "name-unknown", facts: { name } }),
+    tryBoxName: async (name) => ({ ok: false, said: "name-unknown", facts: { name } }),
+    trySyslog: async (server) => ({ ok: false, said: "syslog-silent", facts: { server } }),
     tryTime: async (server) => ({ ok: true, said: "time-off", facts: { server, offset: 90_000 } }),
     tryProxy: async (proxy) => ({ ok: true, said: "proxy-answers", facts: { proxy } }),
   },

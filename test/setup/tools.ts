@@ -35,6 +35,7 @@ export const debianPackages = {
   pebble: "pebble", // an ACME server
   "pebble-challtestsrv": "pebble", // the DNS it asks
   prlimit: "util-linux", // limits on helper programs
+  rsyslogd: "rsyslog", // the site's log server
   scanimage: "sane-utils", // what scans on a computer
   python3: "python3", // its reader of Apple's property lists
   setpriv: "util-linux",

@@ -61,6 +61,8 @@ function Details({ network }: { readonly network: NetworkView }) {
         <Trial kind="name" label={say("network.try.name")} first="example.org" />
         <Trial kind="time" label={say("network.try.time")} first={network.timeServers[0] ?? "pool.ntp.org"} />
         <Trial kind="proxy" label={say("network.proxy")} first={network.proxy ?? ""} hint={say("network.proxy.hint")} />
+        <Trial kind="box-name" label={say("network.try.box-name")} first={network.publicName ?? ""} />
+        <Trial kind="syslog" label={say("network.try.syslog")} first={network.syslog ?? ""} hint={say("network.try.syslog.hint")} />
       </Part>
     </>
   );
@@ -130,7 +132,7 @@ function Clock({ network: { now, zone, clock, interfaces } }: { readonly network
 }
 
 interface TrialProps {
-  readonly kind: "name" | "time" | "proxy";
+  readonly kind: "name" | "time" | "proxy" | "syslog" | "box-name";
   readonly label: string;
   readonly first: string;
   readonly hint?: string;

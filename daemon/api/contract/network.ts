@@ -23,6 +23,9 @@ const networkView = z
     nameServers: z.array(z.string()),
     timeServers: z.array(z.string()),
     proxy: z.string().exactOptional(),
+    syslog: z.string().exactOptional(),
+    /** Name by which people reach the boxes. */
+    publicName: z.string().exactOptional(),
     /** The box may change it; otherwise the machine's own system does. */
     mayChange: z.boolean(),
     /** Settings of an appliance as they were saved, in the form in which they are changed. */
@@ -70,10 +73,10 @@ export const networkRoutes = routes({
   },
   "POST /api/v1/network/trial": {
     ...operator,
-    summary: "Try a name server, a time server or a proxy. Changes nothing",
+    summary: "Try a name server, a time server, a proxy, a syslog server or the name of the boxes. Changes nothing",
     body: z.strictObject({
-      /** A name to look for, by `server` or by the machine's own; a time server; a proxy. */
-      try: z.enum(["name", "time", "proxy"]),
+      /** A name to look for, by `server` or by the machine's own; a time server; a proxy; a syslog server; a name of the boxes. */
+      try: z.enum(["name", "time", "proxy", "syslog", "box-name"]),
       what: host,
       server: host.exactOptional(),
     }),

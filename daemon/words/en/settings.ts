@@ -141,6 +141,7 @@ export const settings = {
   "devices.simulated": { label: "Simulated devices", what: "For demonstrations only." },
   "devices.cards": { label: "Simulated cards", what: "The cards offered on the screen." },
   terminals: { label: "Terminals and their devices", what: "This box's terminals, with their printers, readers and keypads." },
+  "log.syslog": { label: "Syslog server", what: "Gets a copy of the log, unencrypted. Empty: none." },
   "log.level": { label: "Least important lines", what: "Less important lines are not kept." },
 } as const;
 

@@ -340,6 +340,11 @@ export const settings: Readonly<Record<keyof typeof source, French>> = {
     what: "Les terminaux de ce boîtier, avec leurs imprimantes, lecteurs et claviers.",
     mustBe: "une liste de terminaux",
   },
+  "log.syslog": {
+    label: "Serveur syslog",
+    what: "Reçoit une copie du journal, non chiffrée. Vide : aucun.",
+    mustBe: "udp://HÔTE:PORT ou tcp://HÔTE:PORT",
+  },
   "log.level": { label: "Lignes les moins importantes", what: "Les lignes moins importantes ne sont pas gardées." },
 };
 

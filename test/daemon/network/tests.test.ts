@@ -5,7 +5,7 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import { type TestContext, test } from "node:test";
 import { ntpRequest, readNtp } from "../../../daemon/network/sntp.ts";
-import { hostAndPort, tryName, tryProxy, tryTime } from "../../../daemon/network/tests.ts";
+import { hostAndPort, tryBoxName, tryName, tryProxy, tryTime } from "../../../daemon/network/tests.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { startNameServer, startTimeServer } from "../../fakes/site-servers.ts";
 
@@ -21,6 +21,11 @@ test("a name server that knows a name, one that does not, and one that is silent
   server.close();
   assert.equal((await tryName("printer.school.example", server.at)).said, "name-silent");
   assert.equal((await tryName("localhost", undefined)).said, "name-found", "by the machine's own");
+});
+
+test("the name of the boxes has to lead to one of them", async () => {
+  assert.equal((await tryBoxName("localhost", ["192.0.2.7", "127.0.0.1"])).said, "name-of-box");
+  assert.equal((await tryBoxName("localhost", ["192.0.2.7"])).said, "name-elsewhere");
 });
 
 test("a time server's answer says how far this clock is from it", async (t) => {

@@ -192,7 +192,7 @@ export const frenchSummaries: Readonly<Record<RouteName, string>> = {
   "PUT /api/v1/network":
     "Changer le réseau d'un boîtier Quoin. Une nouvelle adresse est annulée si elle n'est pas confirmée : `confirm` dit où et comment",
   "POST /api/v1/network/confirmation": "Confirmer que le boîtier répond à sa nouvelle adresse, avec le jeton du changement",
-  "POST /api/v1/network/trial": "Essayer un serveur de noms, un serveur de temps ou un proxy. Ne change rien",
+  "POST /api/v1/network/trial": "Essayer un serveur de noms, de temps ou syslog, un proxy, ou le nom des boîtiers. Ne change rien",
   "POST /api/v1/clock/confirmation":
     "Quelqu'un a comparé l'horloge du boîtier avec une autre, qui dit `now` : elle est digne de confiance dès maintenant",
   "GET /api/v1/queues": "Toutes les files, avec leur adresse",
