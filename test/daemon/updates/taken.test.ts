@@ -17,6 +17,10 @@ import { headerOf } from "../../../daemon/updates/bundle.ts";
 import { isWorthTrying, orderIn } from "../../../daemon/updates/orders.ts";
 import { isTurnOf, lookAtServer } from "../../../daemon/updates/server-updates.ts";
 import { openUpdates } from "../../../daemon/updates/updates.ts";
+import { openNetwork } from "../../../daemon/network/network.ts";
+import { systemRandom } from "../../../daemon/runtime/random.ts";
+import { served } from "../api/asking.ts";
+import { quoinHere } from "../cli/quoin.ts";
 
 const payload = Buffer.from("a whole system");
 const release = { version: "0.2.0", built: 1_800_000_000 };
@@ -39,7 +43,7 @@ async function appliance(t: TestContext) {
   };
   const [directory, stateFile] = [join(folder, "orders"), join(folder, "update.json")];
   const parts = { trialMinutes: () => 3, architecture: "x64", system: join(folder, "system"), stateFile };
-  return { bundle, directory, stateFile, parts, updates: openUpdates({ directory, ...parts }) };
+  return { folder, bundle, directory, stateFile, parts, updates: openUpdates({ directory, ...parts }) };
 }
 
 test("an update that fits is kept for the installer, with the time it has to prove itself", async (t) => {
@@ -138,8 +142,8 @@ test("boxes leave alone what runs, what is older and what did not work", () => {
 test("the site's server brings an update at night, and is asked for no more than its beginning otherwise", async (t) => {
   const { bundle, directory, updates } = await appliance(t);
   const newer = { version: "0.3.0", built: release.built + 60 };
-  let served = bundle(newer);
-  const server = createServer((_, response) => void response.end(served)).listen(0, "127.0.0.1");
+  let offered = bundle(newer);
+  const server = createServer((_, response) => void response.end(offered)).listen(0, "127.0.0.1");
   t.after(() => server.close());
   await once(server, "listening");
   const address = (): string => `http://127.0.0.1:${(server.address() as AddressInfo).port}/quoin.update`;
@@ -153,7 +157,43 @@ test("the site's server brings an update at night, and is asked for no more than
   await look(2 * 3_600_000);
   assert.deepEqual((await orders()).toSorted(), ["order.json", "quoin.update"]);
   await rm(directory, { recursive: true });
-  served = bundle();
+  offered = bundle();
   await look(2 * 3_600_000);
   assert.deepEqual(await orders(), []);
+});
+
+test("a stick sets the network of a new box and joins it; a claimed box takes its update only, and only once", async (t) => {
+  const { folder, bundle, directory, stateFile, updates } = await appliance(t);
+  const [stick, settings] = [join(folder, "stick"), join(folder, "network")];
+  await Promise.all([mkdir(stick), mkdir(settings)]);
+  const network = await openNetwork({ directory: settings, clock: systemClock, random: systemRandom, log });
+  t.after(() => network.stop());
+  const joined: string[] = [];
+  let isNew = true;
+  await using it = await served(({ deps }) => {
+    const cluster = { ...deps.cluster, join: async (token: string) => void joined.push(token) };
+    Object.assign(deps, { updates, cluster, network: { ...deps.network, ...network }, setup: { ...deps.setup, isOpen: () => isNew } });
+  });
+  const plugIn = async (text: string): Promise<string> => {
+    await writeFile(join(stick, "quoin.yaml"), text);
+    const { code, stdout, stderr } = await quoinHere(["stick", stick, "--data", it.data]);
+    assert.equal(code, 0, stderr);
+    return stdout;
+  };
+  await plugIn("network: { vlan: 30 }");
+  assert.deepEqual([await network.plan(), network.pending()], [{ vlan: 30, nameServers: [], timeServers: [] }, undefined]);
+  await plugIn("network: { address: 192.0.2.20/24, gateway: 192.0.2.1, timeServers: [ntp.example] }\njoin: token-of-the-cluster");
+  const plan = { fixed: { address: "192.0.2.20", prefix: 24, gateway: "192.0.2.1" }, nameServers: [], timeServers: ["ntp.example"] };
+  assert.deepEqual([await network.plan(), network.pending(), joined], [plan, undefined, ["token-of-the-cluster"]]);
+
+  isNew = false;
+  const newer = { version: "0.3.0", built: release.built + 60 };
+  await writeFile(join(stick, "quoin-0.3.0.update"), bundle(newer));
+  assert.match(await plugIn("network: { vlan: 40 }\njoin: another"), /has an administrator.*0\.3\.0 is being installed/s);
+  assert.deepEqual([await network.plan(), joined.length], [plan, 1]);
+  assert.deepEqual(await readFile(join(directory, "quoin.update")), bundle(newer));
+  await rm(directory, { recursive: true });
+  await writeFile(stateFile, JSON.stringify({ state: "went-back", at: 1, ...newer }));
+  assert.match(await plugIn(""), /was tried before/);
+  await assert.rejects(readdir(directory), /ENOENT/);
 });
