@@ -42,6 +42,7 @@ export type RefusalCode =
   | "cloud-not-told" // that its permission has ended
   | "cloud-silent" // or its answer is none that a cloud gives
   | "cluster-already" // this box is in one
+  | "cluster-answers" // so that no box has to go on alone
   | "cluster-none" // this box is in none
   | "cluster-silent" // no box of the token answers, or it is not that cluster
   | "code-wrong" // of a second factor

@@ -10,6 +10,7 @@ import type { Reservation } from "../domain/reservation.ts";
 import { Fault, isFault } from "../runtime/faults.ts";
 import type { Command, DrainPosition, JournalEntry, Outcome } from "../state/commands.ts";
 import { keys } from "../state/keys.ts";
+import { isSignInCommand } from "../state/sign-in-commands.ts";
 import { OfflineOverdraft } from "./offline-overdraft.ts";
 import { type ProposalAnswer, epochIn, type KeyChange } from "./copy.ts";
 import { declareDead } from "./dead-boxes.ts";
@@ -128,7 +129,8 @@ export class Offline {
    * Throws Fault store-ambiguous for acts that only others can do and that were not answered, and as the journal does.
    */
   async propose(command: Command, shown?: string): Promise<ProposalAnswer> {
-    if (this.#parts.journal.quarantine) return this.#says(refuse("box-quarantined"));
+    if (this.#parts.journal.quarantine)
+      return isSignInCommand(command.name) ? this.#parts.online(command, shown) : this.#says(refuse("box-quarantined"));
     if (!canBeDoneHere(command)) return this.#byOthers(command, shown);
     if (this.#isTheJournals(command)) return this.#here(command);
     if (this.#flows) return this.#there(command, shown);

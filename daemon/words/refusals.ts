@@ -86,6 +86,7 @@ export const refusals: Readonly<Record<RefusalCode, RefusalEntry>> = {
   "cloud-not-told": entry("cloud-not-told", "server-error-temporary-error", 502),
   "cloud-silent": entry("cloud-silent", "server-error-temporary-error", 502),
   "cluster-already": entry("cluster-already", "client-error-not-possible", 409),
+  "cluster-answers": entry("cluster-answers", "client-error-not-possible", 409),
   "cluster-none": entry("cluster-none", "client-error-not-possible", 409),
   "cluster-silent": entry("cluster-silent", "server-error-temporary-error", 503),
   "etcd-missing": entry("etcd-missing", "client-error-not-possible", 409),

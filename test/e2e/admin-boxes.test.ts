@@ -1,5 +1,5 @@
 // Tests the page of boxes, with three real boxes and real etcd in one browser: founded, let in, joined at the other's own console, made a
-// voter, removed; each act explained before it is done.
+// voter, removed, emptied, left alone; each act explained before it is done.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
@@ -9,6 +9,7 @@ import { type Boxes, startBoxes } from "./boxes.ts";
 import { type Look, openBrowser, openWindow, browserTestMs, type Window } from "./browser.ts";
 import { administrator, consoleAt, enter, params } from "./console.ts";
 import { hall } from "./hall.ts";
+import { signedIn } from "./observer.ts";
 
 const skip = needs("chromium-headless-shell") || needs("etcd");
 /** Boxes that start again, on a machine that does other things. */
@@ -61,7 +62,45 @@ async function expectFromList(window: Window): Promise<void> {
   await page.keyboard.press("Escape");
 }
 
-test("begun, let in, joined, let decide, removed: each told first, in one browser", { skip, timeout: 3 * browserTestMs }, async (t) => {
+/** The third box was removed, and is emptied in its own console. */
+async function emptyRemoved(boxes: Boxes, window: Window): Promise<void> {
+  const { page } = window;
+  await boxes.sees(2, ({ sentence }) => sentence.includes("was removed from the cluster"), "it was removed");
+  await page.context().clearCookies();
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto(new URL(`/admin/boxes?open=${boxes.at(2).ready.box}`, boxes.at(2).ready.http).href);
+  await enter(page, params.login);
+  await press(page, "Vider ce boîtier");
+  await page.getByLabel("Tapez box3 pour confirmer").fill("box3");
+  await see(window, "boxes-forget");
+  await press(page, "Vider ce boîtier");
+  await boxes.sees(2, ({ role }) => role === "alone", "it is new");
+}
+
+/** One of two voters is lost; before that, the console's way of going on alone is refused. */
+async function goOnAlone(boxes: Boxes, window: Window): Promise<void> {
+  const { page } = window;
+  const early = await (await signedIn(boxes.all[0] ?? assert.fail()))("POST", "/api/v1/cluster/recovery", { name: "box1" });
+  assert.match(early.text, /cluster-answers/);
+  await boxes.cut(1);
+  await page.getByRole("button", { name: "Continuer sans eux" }).click(patient);
+  const goOn = beside(page).getByRole("button", { name: "Continuer sans eux" });
+  assert.ok(await goOn.isDisabled(), "its name is not typed");
+  await page.getByLabel("Tapez box1 pour confirmer").fill("box1");
+  await see(window, "boxes-recover");
+  await goOn.click();
+  await boxes.sees(
+    0,
+    ({ linked, boxes: all }) => linked && all.filter(({ role, removed }) => role === "voter" && !removed).length === 1,
+    "it decides alone",
+  );
+  await page.getByText("Les autres boîtiers principaux sont perdus").waitFor({ state: "detached", ...patient });
+}
+
+test("begun, let in, joined, let decide, removed, emptied, recovered: each told first, in one browser", {
+  skip,
+  timeout: 3 * browserTestMs,
+}, async (t) => {
   await using boxes = await startBoxes(3);
   const first = await consoleAt(t, boxes.at(0), {}, "/admin/boxes");
   const { page } = first;
@@ -118,6 +157,8 @@ test("begun, let in, joined, let decide, removed: each told first, in one browse
   await page.getByLabel("Montrer aussi celui qui est retiré").check();
   await row(page, "box3").getByText("Retiré", { exact: true }).waitFor();
   await see(first, "boxes-removed");
+  await emptyRemoved(boxes, second);
+  await goOnAlone(boxes, first);
 });
 
 const looks: readonly Look[] = [

@@ -9,6 +9,8 @@ import { startFakePrinter } from "../fakes/printer.ts";
 import { needs } from "../setup/tools.ts";
 import { type TestBox, furnish, newDirectory, printJob, removeDirectory } from "./box-process.ts";
 import { cluster, startBoxes, until } from "./boxes.ts";
+import { openBrowser, openWindow } from "./browser.ts";
+import { administrator, enter, params } from "./console.ts";
 import { person, pricedJobs } from "./hall.ts";
 
 const halted = async (box: TestBox): Promise<readonly string[]> =>
@@ -18,13 +20,14 @@ const release = (box: TestBox, job: string, once: string): Promise<unknown> =>
   box.client.call("POST /api/v1/jobs/{job}/release", { params: { job }, once, body: { printer: "hall" } });
 
 test("an older copy of a box is found there and at the others, spends nothing, and goes on once it is resumed", {
-  skip: needs("etcd"),
+  skip: needs("etcd", "chromium-headless-shell"),
   timeout: 600_000,
 }, async (t) => {
   await using boxes = await startBoxes(2);
   const printer = await startFakePrinter();
   t.after(() => printer.close());
   await furnish(boxes.at(0), printer.uri);
+  await administrator(boxes.at(0));
   await cluster(boxes, 1);
   for (const title of ["While it is cut off", "After that"]) await printJob(boxes.at(1).ready.ipp, testDocument(title), "amelie", title);
   const [first, second] = await pricedJobs(boxes.at(1), 2);
@@ -53,7 +56,17 @@ test("an older copy of a box is found there and at the others, spends nothing, a
   assert.match((await boxes.view(1)).sentence, /^box2 has stopped printing: its data is an old copy/);
   await assert.rejects(release(boxes.at(1), second.id, "from-the-copy"), /has an old copy/);
 
-  await boxes.at(1).quoin("cluster", "resume", "--reason", "its disk was replaced");
+  const window = await openWindow(t, await openBrowser(t), {});
+  const { page } = window;
+  await page.goto(new URL("/admin/boxes", boxes.at(1).ready.http).href);
+  await enter(page, params.login);
+  await page.getByRole("button", { name: "Remettre en service" }).click();
+  await page.getByLabel("Motif").fill("disque remplacé");
+  await page.getByLabel("Tapez box2 pour confirmer").fill("box2");
+  await window.picture("boxes-resume");
+  await page.getByRole("dialog").getByRole("button", { name: "Remettre en service" }).click();
+  await page.getByText("box2 imprime de nouveau.").waitFor();
+  await boxes.at(1).quoin("cluster", "resume", "--reason", "a second time changes nothing");
   for (const i of [0, 1]) await until(async () => (await halted(boxes.at(i))).length === 0, `box ${i + 1} knows that it goes on`);
   await until(() => release(boxes.at(1), second.id, "after-that").then(() => true), "it prints again");
   await until(async () => (await person(boxes.at(0))).balance === 44_000, "each document was paid once");

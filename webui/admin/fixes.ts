@@ -12,6 +12,7 @@ const terminal = (device: string): Fix => ({
   at: `/admin/terminals?open=${encodeURIComponent(device.split("/")[0] ?? "")}`,
   key: "admin.fix.terminal",
 });
+const boxes = (): Fix => ({ at: "/admin/boxes", key: "admin.fix.boxes" });
 const certificate = (): Fix => ({ at: "/admin/certificate", key: "admin.fix.certificate-page" });
 
 const fixes: Readonly<Record<string, (subject: string) => Fix>> = {
@@ -51,6 +52,8 @@ const fixes: Readonly<Record<string, (subject: string) => Fix>> = {
   "device-not-allowed": terminal,
   "device-library": terminal,
   "device-package": terminal,
+  "box-copy": boxes,
+  "box-damaged": boxes,
   "books-unsound": () => ({ at: "/admin/ledger", key: "admin.fix.books" }),
   "books-behind": () => ({ at: "/admin/system", key: "admin.fix.system" }),
   "books-stopped": () => ({ at: "/admin/system", key: "admin.fix.system" }),

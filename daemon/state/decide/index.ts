@@ -3,6 +3,7 @@ import type { CommandId } from "../../domain/ids.ts";
 import { removeCloudAccess, setCloudAccess } from "./clouds.ts";
 import { isRefusal, refuse } from "../../domain/refusal.ts";
 import type { Command, CommandName, Outcome } from "../commands.ts";
+import { isSignInCommand } from "../sign-in-commands.ts";
 import { keys } from "../keys.ts";
 import type { Stamp, View } from "../view.ts";
 import { grantAllowance, recallAllowance } from "./allowances.ts";
@@ -116,7 +117,9 @@ export function decide<N extends CommandName>(
   past: EarlierRows = nothingTrimmed,
 ): Outcome<N> {
   const { id, name } = command;
-  const refused = isRemoved(view, stamp) ? refuse("box-removed") : refusesLevel(view, name);
+  // The cluster never books the journal of a removed box, so that a session opened in it counts there alone.
+  const isLocalSignIn = stamp.journal !== undefined && isSignInCommand(name);
+  const refused = isRemoved(view, stamp) && !isLocalSignIn ? refuse("box-removed") : refusesLevel(view, name);
   if (refused) return refused as Outcome<N>;
   if (id === undefined) return act(command, view, stamp, past) as Outcome<N>;
   return once(command, id, view, stamp, past) as Outcome<N>;

@@ -67,9 +67,9 @@ export const box = {
   "doctor.store-quarantined": "Damaged data was set aside in {file}.",
   "doctor.store-quarantined.remedy": "Restore the last backup (quoin restore my.backup), then delete that file.",
   "doctor.box-copy": "{name} has stopped printing: its data is an old copy.",
-  "doctor.box-copy.remedy": "Stop any other box that uses this data. Then, on {name}: quoin cluster resume",
+  "doctor.box-copy.remedy": "Stop any other box that uses this data. Then resume printing in the console of {name}, under Boxes.",
   "doctor.box-damaged": "{name} has stopped printing: its offline log is damaged.",
-  "doctor.box-damaged.remedy": "Run on {name}: quoin cluster resume",
+  "doctor.box-damaged.remedy": "Resume printing in the console of {name}, under Boxes.",
   "doctor.keys-damaged": "Cards, codes and passwords don't work: a key file is damaged ({files}).",
   "doctor.keys-damaged.remedy": "Put the file back from a copy, or restore the last backup: quoin restore my.backup",
   "doctor.documents-unreadable": {

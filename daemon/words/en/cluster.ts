@@ -16,7 +16,7 @@ export const cluster = {
   "cluster.now.linked.many": "Everything works. {n} boxes are connected, and {mayFail} main boxes can fail.",
   "cluster.now.cut-off": "This box has been cut off since {since}. People can print what was sent here and add credit.",
   "cluster.paid-in-alone": "This box is cut off. The credit can be spent here right away.",
-  "cluster.now.removed": "This box was removed from the cluster. To use it again, empty it: quoin cluster leave {name} --forget",
+  "cluster.now.removed": "This box was removed from the cluster. To use it again, open {name} under Boxes and empty it.",
   "cluster.now.waiting": "Connected again. Syncing: {undrained} entries to go.",
   "cluster.upgrade.waits": {
     one: "Update in progress: {names} doesn't have it yet.",

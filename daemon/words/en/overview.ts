@@ -37,5 +37,6 @@ export const overview = {
   "admin.fix.code": "Give a longer code",
   "admin.fix.terminal": "See the terminal",
   "admin.fix.books": "Check the ledger",
+  "admin.fix.boxes": "See the boxes",
   "admin.fix.system": "See the box's status",
 } as const;

@@ -83,6 +83,7 @@ export const problems = {
   "refused.cloud-not-told": "Removed here, but the cloud doesn't answer. End “Quoin” in its security settings, too.",
   "refused.cloud-silent": "The cloud doesn't answer. Try again later.",
   "refused.cluster-already": "This box is already in a cluster. Let it leave first.",
+  "refused.cluster-answers": "The main boxes are answering. This box doesn't need to continue alone.",
   "refused.cluster-none": "This box isn't in a cluster.",
   "refused.cluster-silent": "No box of that cluster answers. Check the network.",
   "refused.etcd-missing": "A main box needs etcd. Run npm run etcd beside Quoin, or name a program with QUOIN_ETCD.",

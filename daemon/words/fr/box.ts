@@ -69,9 +69,10 @@ export const box: Translation<typeof source> = {
   "doctor.store-quarantined": "Des données abîmées ont été mises de côté dans {file}.",
   "doctor.store-quarantined.remedy": "Restaurez la dernière sauvegarde (quoin restore my.backup), puis supprimez ce fichier.",
   "doctor.box-copy": "{name} n'imprime plus : ses données sont une ancienne copie.",
-  "doctor.box-copy.remedy": "Arrêtez tout autre boîtier qui utilise ces données. Puis, sur {name} : quoin cluster resume",
+  "doctor.box-copy.remedy":
+    "Arrêtez tout autre boîtier qui utilise ces données. Puis remettez {name} en service dans sa console, page Boîtiers.",
   "doctor.box-damaged": "{name} n'imprime plus : son journal hors connexion est abîmé.",
-  "doctor.box-damaged.remedy": "Lancez sur {name} : quoin cluster resume",
+  "doctor.box-damaged.remedy": "Remettez {name} en service dans sa console, page Boîtiers.",
   "doctor.keys-damaged": "Cartes, codes et mots de passe ne marchent plus : fichier de clés abîmé ({files}).",
   "doctor.keys-damaged.remedy": "Remettez ce fichier depuis une copie, ou restaurez la dernière sauvegarde : quoin restore my.backup",
   "doctor.documents-unreadable": {

@@ -18,7 +18,7 @@ export const cluster: Translation<typeof source> = {
   "cluster.now.linked.many": "Tout fonctionne. {n} boîtiers sont connectés, dont {mayFail} principaux peuvent tomber en panne.",
   "cluster.now.cut-off": "Ce boîtier est isolé depuis {since}. On peut imprimer ce qui a été envoyé ici et ajouter du crédit.",
   "cluster.paid-in-alone": "Ce boîtier est isolé. Ce crédit peut être dépensé ici dès maintenant.",
-  "cluster.now.removed": "Ce boîtier a été retiré de l'ensemble. Pour le réutiliser, videz-le : quoin cluster leave {name} --forget",
+  "cluster.now.removed": "Ce boîtier a été retiré de l'ensemble. Pour le réutiliser, ouvrez {name} dans Boîtiers et videz-le.",
   "cluster.now.waiting": "Connexion rétablie. Synchronisation : {undrained} mouvements restants.",
   "cluster.upgrade.waits": {
     one: "Mise à jour en cours : {names} ne l'a pas encore.",

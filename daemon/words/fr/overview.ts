@@ -40,5 +40,6 @@ export const overview: Translation<typeof source> = {
   "admin.fix.code": "Donner un code plus long",
   "admin.fix.terminal": "Voir le terminal",
   "admin.fix.books": "Vérifier les comptes",
+  "admin.fix.boxes": "Voir les boîtiers",
   "admin.fix.system": "Voir l'état du boîtier",
 };

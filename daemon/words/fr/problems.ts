@@ -88,6 +88,7 @@ export const problems: Translation<typeof source> = {
   "refused.cloud-not-told": "Retiré ici, mais le cloud ne répond pas. Retirez aussi « Quoin » dans ses paramètres de sécurité.",
   "refused.cloud-silent": "Le cloud ne répond pas. Réessayez plus tard.",
   "refused.cluster-already": "Ce boîtier fait déjà partie d'un ensemble. Faites-le d'abord sortir.",
+  "refused.cluster-answers": "Les boîtiers principaux répondent. Inutile de continuer sans eux.",
   "refused.cluster-none": "Ce boîtier ne fait partie d'aucun ensemble.",
   "refused.cluster-silent": "Aucun boîtier de cet ensemble ne répond. Vérifiez le réseau.",
   "refused.etcd-missing":

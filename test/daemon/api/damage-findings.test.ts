@@ -36,7 +36,10 @@ test("documents that cannot be decrypted are counted", async () => {
 });
 
 test("a box with an older copy is found there and at the others", async () => {
-  assert.match((await found({ own: "copy" })).join(), /has stopped printing: its data is an old copy\. .* quoin cluster resume$/);
+  assert.match(
+    (await found({ own: "copy" })).join(),
+    /has stopped printing: its data is an old copy\. .* resume printing in the console of /,
+  );
   const others = [{ name: "attic", halt: "damaged" }] as const;
-  assert.match((await found({ others })).join(), /^attic has stopped printing: its offline log .* Run on attic: quoin cluster resume$/);
+  assert.match((await found({ others })).join(), /^attic has stopped printing: its offline log .* Resume printing in the console of attic/);
 });

@@ -322,7 +322,7 @@ const matrix: Record<string, string> = {
   "DELETE /api/v1/cluster/boxes/{box}": "mts",
   "POST /api/v1/cluster/boxes/{box}/passed-over": "mts",
   "DELETE /api/v1/cluster/boxes/{box}/holdings": "mts",
-  "POST /api/v1/cluster/recovery": "s",
+  "POST /api/v1/cluster/recovery": "mts",
   "POST /api/v1/cluster/resumption": "mts",
   "GET /api/v1/about": "mnts",
   "GET /api/v1/about/packages": "mnts",

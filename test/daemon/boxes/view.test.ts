@@ -112,7 +112,7 @@ test("a box that upgrades go on without holds none of them back, and says what w
 
 test("a box that holds an older copy says so, here and from elsewhere, with the way out", () => {
   const boxes = [box("here", "voter"), box("hall", "observer")];
-  const copy = /^(here|hall) has stopped printing: its data is an old copy\. Stop .* quoin cluster resume$/;
+  const copy = /^(here|hall) has stopped printing: its data is an old copy\. Stop .* resume printing in the console of /;
   const here = seenFrom(boxes, { hall: heard(100) }, { link: { revision: 100, undrained: 0, halt: "copy" } });
   assert.match(here.sentence, copy);
   assert.deepEqual([here.boxes[0]?.halt, here.boxes[1]?.halt], ["copy", undefined]);

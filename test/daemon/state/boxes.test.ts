@@ -75,6 +75,7 @@ test("who takes another's place removes it in the same moment, and what it then 
   assert.match(JSON.stringify(world.get("/q/box/box-1")), /"removed"/);
   // The world's commands come from box-1.
   assert.deepEqual(world.propose({ name: "add-join-token", by, hash: "more" }), { refused: "box-removed" });
+  assert.deepEqual(world.propose({ name: "end-session", by, hash: "any" }), { refused: "box-removed" });
 });
 
 test("a box says who issues its receipts in a few lines, and what it says again is written once", () => {

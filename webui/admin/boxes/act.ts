@@ -3,7 +3,7 @@ import type { ClusterView } from "../../../daemon/api/contract/cluster.ts";
 
 /** Restart of this box that the page waits for. `since`: it had started at this time. */
 export interface Restart {
-  readonly act: "begin" | "join" | "leave" | "demote";
+  readonly act: "begin" | "join" | "leave" | "demote" | "recover";
   readonly since: number;
 }
 

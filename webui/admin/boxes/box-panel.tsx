@@ -11,6 +11,7 @@ import { Join } from "./join.tsx";
 import { Begin, Leave } from "./own-acts.tsx";
 import { PassOver } from "./pass-over.tsx";
 import { BoxRecord } from "./record.tsx";
+import { Forget, Recover, remedyOf, Resume } from "./recovery.tsx";
 import { Remove } from "./remove.tsx";
 import { ChangeRole } from "./role.tsx";
 import { LetIn } from "./token.tsx";
@@ -23,7 +24,8 @@ interface Props {
 
 export function Beside({ cluster, chosen, restarts }: Props) {
   const words = useWords();
-  const box = cluster.boxes.find(({ id }) => id === chosen.open);
+  const isRemedy = chosen.act === "recover" || chosen.act === "resume";
+  const box = cluster.boxes.find(({ id, here }) => (isRemedy ? here : id === chosen.open));
   const shown = chosen.act === undefined ? undefined : actOf(chosen.act, box, cluster);
   const title = shown ? titleOf(words, shown, box) : (box?.name ?? "");
   return (
@@ -38,7 +40,10 @@ export function Beside({ cluster, chosen, restarts }: Props) {
 }
 
 /** An address that was kept may name what cannot be done any more. */
-function actOf(act: BoxAct, box: ClusterBoxView | undefined, { role }: ClusterView): BoxAct | undefined {
+function actOf(act: BoxAct, box: ClusterBoxView | undefined, cluster: ClusterView): BoxAct | undefined {
+  const { role } = cluster;
+  if (act === "recover" || act === "resume") return remedyOf(cluster) === act ? act : undefined;
+  if (act === "forget") return box?.here ? act : undefined;
   if (act === "begin" || act === "join") return role === "alone" ? act : undefined;
   if (act === "token" || act === "invite") return role === "voter" ? act : undefined;
   return box && box.state !== "removed" ? act : undefined;
@@ -66,6 +71,12 @@ function Act({
       return <ChangeRole {...props} box={box} promotes={act === "promote"} />;
     case "leave":
       return <Leave {...props} box={box} />;
+    case "forget":
+      return <Forget {...props} box={box} />;
+    case "recover":
+      return <Recover {...props} box={box} />;
+    case "resume":
+      return <Resume {...props} box={box} />;
     case "remove":
       return <Remove {...props} box={box} done={chosen.close} />;
     case "free":

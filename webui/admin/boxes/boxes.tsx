@@ -85,7 +85,7 @@ function Shown({
     <>
       <Now cluster={cluster} />
       <BoxList cluster={cluster} addressOf={chosen.addressOf} />
-      <Recovery cluster={cluster} />
+      <Recovery cluster={cluster} read={chosen.read} />
     </>
   );
 }

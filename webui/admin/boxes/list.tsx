@@ -17,12 +17,12 @@ export function BoxList({ cluster, addressOf }: { readonly cluster: ClusterView;
   const { say } = words;
   const [all, setAll] = useState(false);
   const columns = useMemo(() => columnsIn(words, cluster, addressOf), [words, cluster, addressOf]);
-  const removed = cluster.boxes.filter((box) => !isMember(box)).length;
+  const removed = cluster.boxes.filter((box) => !box.here && !isMember(box)).length;
   return (
     <DataTable
       name={say("admin.page.boxes")}
       columns={columns}
-      rows={cluster.boxes.filter((box) => all || isMember(box))}
+      rows={cluster.boxes.filter((box) => all || box.here || isMember(box))}
       keyOf={({ id }) => id}
       empty={{ title: say("boxes.none"), hint: say("boxes.none.hint") }}
       tools={

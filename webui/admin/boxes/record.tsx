@@ -45,7 +45,7 @@ export function BoxRecord({ box, cluster, read }: Props) {
           [say("boxes.reason"), box.removed?.reason],
         ]}
       />
-      {isMember(box) && <Acts box={box} cluster={cluster} read={read} />}
+      {(isMember(box) || box.here) && <Acts box={box} cluster={cluster} read={read} />}
     </Stack>
   );
 }
@@ -54,6 +54,7 @@ const icons = {
   promote: IconArrowUp,
   demote: IconArrowDown,
   leave: IconDoorExit,
+  forget: IconTrash,
   "pass-over": IconPlayerTrackNext,
   free: IconWallet,
   replace: IconReplace,
@@ -63,7 +64,9 @@ const icons = {
 /** Acts that the API would surely refuse are not offered. */
 function actsOn(box: ClusterBoxView, cluster: ClusterView): (keyof typeof icons & BoxAct)[] {
   const isLast = box.role === "voter" && votersOf(cluster) === 1;
-  const leave = box.here && !isLast ? (["leave"] as const) : [];
+  const isAway = cluster.cutOffSince !== undefined || box.halt !== undefined;
+  const leave = box.here && !isLast ? ([isAway ? "forget" : "leave"] as const) : [];
+  if (!isMember(box)) return ["forget"];
   if (cluster.role !== "voter") return [...leave];
   const role = box.role === "observer" ? (["promote"] as const) : isLast ? [] : (["demote"] as const);
   const drawer = box.late && box.state === "silent" ? (["pass-over"] as const) : [];
@@ -86,7 +89,7 @@ function Acts({ box, cluster, read }: Props) {
             key={act}
             variant="default"
             justify="flex-start"
-            {...(act === "remove" || act === "leave" ? { c: "var(--quoin-danger)" } : {})}
+            {...(act === "remove" || act === "leave" || act === "forget" ? { c: "var(--quoin-danger)" } : {})}
             leftSection={<Icon size={18} aria-hidden />}
             onClick={() => read(act)}
           >

@@ -1,7 +1,22 @@
 // Open box and act of the page: both are in the address.
 import { useSearchParams } from "wouter";
 
-const acts = ["begin", "join", "token", "invite", "promote", "demote", "leave", "remove", "free", "replace", "pass-over"] as const;
+const acts = [
+  "begin",
+  "join",
+  "token",
+  "invite",
+  "promote",
+  "demote",
+  "leave",
+  "remove",
+  "free",
+  "replace",
+  "pass-over",
+  "recover",
+  "resume",
+  "forget",
+] as const;
 export type BoxAct = (typeof acts)[number];
 
 export interface BoxSelection {
