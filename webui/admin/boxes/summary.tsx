@@ -7,7 +7,11 @@ import { useWords } from "../../shared/words.tsx";
 import { isMember, votersOf } from "./words.ts";
 
 const toneOf = ({ cutOffSince, boxes }: ClusterView): Tone =>
-  cutOffSince !== undefined || boxes.some(({ halt }) => halt !== undefined) ? "cutoff" : boxes.some((box) => box.state === "silent" || (box.undrained ?? 0) > 0) ? "waiting" : "ready";
+  cutOffSince !== undefined || boxes.some(({ halt }) => halt !== undefined)
+    ? "cutoff"
+    : boxes.some((box) => box.state === "silent" || (box.undrained ?? 0) > 0)
+      ? "waiting"
+      : "ready";
 
 export function Now({ cluster }: { readonly cluster: ClusterView }) {
   const { say, money } = useWords();
