@@ -3,7 +3,6 @@ import { isRefusal, refuse } from "../domain/refusal.ts";
 import type { clusterRoutes } from "./contract/cluster.ts";
 import type { Deps } from "./deps.ts";
 import type { Handlers } from "./handler.ts";
-import { isBySocket } from "./principal.ts";
 
 export const clusterHandlers: Handlers<typeof clusterRoutes> = {
   "GET /api/v1/outage": ({ cutOff }) => {
@@ -35,10 +34,12 @@ export const clusterHandlers: Handlers<typeof clusterRoutes> = {
 
   "DELETE /api/v1/cluster/boxes/{box}/holdings": ({ cluster }, { params, query, by }) => cluster.free(params.box, query.reason, by),
 
-  "POST /api/v1/cluster/recovery": async (deps, { body, by, me, language }) => {
-    // A page that was left open must not split a cluster whose voters have come back.
+  "POST /api/v1/cluster/recovery": (deps, { body, by }) => begun(deps, () => deps.cluster.recover(body.name, by)),
+
+  // A page that was left open must not split a cluster whose voters have come back.
+  "POST /api/v1/cluster/takeover": async (deps, { body, by, language }) => {
     const { role, cutOffSince } = await deps.cluster.view(language);
-    if (role !== "alone" && cutOffSince === undefined && !isBySocket(by, me)) return refuse("cluster-answers");
+    if (role !== "alone" && cutOffSince === undefined) return refuse("cluster-answers");
     return begun(deps, () => deps.cluster.recover(body.name, by));
   },
 

@@ -29,9 +29,6 @@ export function actorOf(principal: Principal, who: RouteAudience): Actor {
   return { kind: "operator", name: actorNames[principal.kind] };
 }
 
-/** Says whether an operator's act comes by the box's own socket. `me`: the user who is signed in, if any. */
-export const isBySocket = (by: Actor, me: User | undefined): boolean => me === undefined && by.name === actorNames.owner;
-
 /**
  * Says whether a caller may use a route. The socket's owner is no particular user: acts of users and screens for themselves are not the
  * owner's to do. `permission`: that which a signed-in operator needs; absent: only administrators may.

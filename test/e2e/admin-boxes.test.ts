@@ -80,7 +80,7 @@ async function emptyRemoved(boxes: Boxes, window: Window): Promise<void> {
 /** One of two voters is lost; before that, the console's way of going on alone is refused. */
 async function goOnAlone(boxes: Boxes, window: Window): Promise<void> {
   const { page } = window;
-  const early = await (await signedIn(boxes.all[0] ?? assert.fail()))("POST", "/api/v1/cluster/recovery", { name: "box1" });
+  const early = await (await signedIn(boxes.all[0] ?? assert.fail()))("POST", "/api/v1/cluster/takeover", { name: "box1" });
   assert.match(early.text, /cluster-answers/);
   await boxes.cut(1);
   await page.getByRole("button", { name: "Continuer sans eux" }).click(patient);

@@ -283,7 +283,7 @@ const permissionOfRoute: Readonly<Record<OperatorRoute, Permission>> = {
   "DELETE /api/v1/cluster/boxes/{box}": "cluster.change",
   "POST /api/v1/cluster/boxes/{box}/passed-over": "cluster.change",
   "DELETE /api/v1/cluster/boxes/{box}/holdings": "cluster.change",
-  "POST /api/v1/cluster/recovery": "cluster.change",
+  "POST /api/v1/cluster/takeover": "cluster.change",
   "POST /api/v1/cluster/resumption": "cluster.change",
 };
 

@@ -139,9 +139,14 @@ export const clusterRoutes = routes({
     answer: z.object({ freed: z.int() }),
   },
   "POST /api/v1/cluster/recovery": {
+    who: "owner",
+    summary: "Go on with this box alone after most voters are lost for good. What only they knew in the last moment is lost",
+    body: z.strictObject({ name: text.max(100) }),
+    answer: begun,
+  },
+  "POST /api/v1/cluster/takeover": {
     ...operator,
-    summary:
-      "Go on with this box alone after most voters are lost for good. What only they knew in the last moment is lost. Except by the socket, only while the box is cut off",
+    summary: "Recover as by the socket, but only while this box is cut off",
     body: z.strictObject({ name: text.max(100) }),
     answer: begun,
   },

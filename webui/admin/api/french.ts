@@ -369,7 +369,8 @@ export const frenchSummaries: Readonly<Record<RouteName, string>> = {
   "POST /api/v1/cluster/resumption":
     "Reprendre avec ce boîtier dont les données sont une copie ancienne : ce qu'il a fait seul, inconnu des autres, est mis de côté sur son disque",
   "POST /api/v1/cluster/recovery":
-    "Continuer avec ce boîtier seul quand la plupart des principaux sont perdus pour de bon. Ce qu'ils étaient seuls à savoir au dernier moment est perdu. Hors socket, seulement quand le boîtier est isolé",
+    "Continuer avec ce boîtier seul quand la plupart des principaux sont perdus pour de bon. Ce qu'ils étaient seuls à savoir au dernier moment est perdu",
+  "POST /api/v1/cluster/takeover": "Continuer seul comme par le socket, mais seulement quand ce boîtier est isolé",
   "GET /api/v1/about": "Quel Quoin tourne ici, sur quoi, et où sont ses données",
   "GET /api/v1/about/packages": "Les paquets installés avec lui, et leurs licences",
   "POST /api/v1/backup":

@@ -42,7 +42,7 @@ export function Recover({ box, back, restarts }: OwnActProps) {
   const { say } = useWords();
   const [typed, setTyped] = useState("");
   const doing = useAct(
-    () => ask("POST /api/v1/cluster/recovery", { body: { name: typed } }),
+    () => ask("POST /api/v1/cluster/takeover", { body: { name: typed } }),
     ({ startedAt }) => restarts({ act: "recover", since: startedAt }),
   );
   return (
