@@ -77,7 +77,8 @@ export class Overlay {
   lay(entry: JournalEntry): boolean {
     const { box, decide } = this.#here;
     const by = { kind: "box", name: box } as const;
-    const { outcome, writes } = decide({ name: "drain", by, box, entries: [entry] }, this.readDraft, { at: entry.at, box, order: 0 });
+    const stamp = { at: entry.at, box, order: 0, preview: true } as const;
+    const { outcome, writes } = decide({ name: "drain", by, box, entries: [entry] }, this.readDraft, stamp);
     if (isRefusal(outcome) || (outcome as DrainPosition).drained !== entry.sequence) return false;
     const keys = [...writes.keys()];
     const before = new Map(keys.filter(isSum).map((key) => [key, this.readDraft(key)?.value]));

@@ -113,6 +113,8 @@ export interface Stamp {
   readonly session?: string;
   /** Decided at a box that is cut off: the number of the entry of its journal that will tell of it. */
   readonly journal?: number;
+  /** Calculated for what a box shows of its own journal, and never stored. */
+  readonly preview?: true;
   /** Repeated: the first one may still arrive, however late. */
   readonly again?: boolean;
   /** Absent: rows have no salt, and their acts' own ids. */

@@ -118,8 +118,8 @@ export function decide<N extends CommandName>(
 ): Outcome<N> {
   const { id, name } = command;
   // The cluster never books the journal of a removed box, so that a session opened in it counts there alone.
-  const isLocalSignIn = stamp.journal !== undefined && isSignInCommand(name);
-  const refused = isRemoved(view, stamp) && !isLocalSignIn ? refuse("box-removed") : refusesLevel(view, name);
+  const staysThere = stamp.preview === true || (stamp.journal !== undefined && isSignInCommand(name));
+  const refused = isRemoved(view, stamp) && !staysThere ? refuse("box-removed") : refusesLevel(view, name);
   if (refused) return refused as Outcome<N>;
   if (id === undefined) return act(command, view, stamp, past) as Outcome<N>;
   return once(command, id, view, stamp, past) as Outcome<N>;
