@@ -32,7 +32,7 @@ export const problems = {
   "refused.printer-closed": "This printer is closed now. Choose another one.",
   "refused.printer-closed.opens": "“{name}” is closed. It opens at {opens}.",
   "refused.right-missing": "You can't use this printer. Ask your administrator.",
-  "refused.right-missing.named": "You can't use “{name}” for this: {function}.",
+  "refused.right-missing.named": "This account can't use “{name}” for this: {function}.",
   "refused.rule-refuses": "This document can't be printed here.",
   "refused.rule-refuses.message": "Not printed: {message}",
   "refused.rule-asks": "Print this document? Please confirm.",

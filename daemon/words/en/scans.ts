@@ -101,7 +101,7 @@ export const scans = {
   "admin.page.scans": "Scans",
   "admin.scans.hint": "Scans go to people's page, e-mail or folder.",
   "admin.scans.scanner": "Scanner",
-  "admin.scans.to": "Send scans to",
+  "admin.scans.to": "Destination of scans",
   "admin.scans.to.portal": "the person's page",
   "admin.scans.to.mail": "their e-mail",
   "admin.scans.to.folder": "their folder",

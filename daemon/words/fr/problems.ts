@@ -34,7 +34,7 @@ export const problems: Translation<typeof source> = {
   "refused.printer-closed": "Cette imprimante est fermée. Choisissez-en une autre.",
   "refused.printer-closed.opens": "« {name} » est fermée. Elle ouvre à {opens}.",
   "refused.right-missing": "Vous n'avez pas accès à cette imprimante. Demandez à votre administrateur.",
-  "refused.right-missing.named": "Sur « {name} », vous n'avez pas ce droit : {function}.",
+  "refused.right-missing.named": "Ce compte n'a pas ce droit sur « {name} » : {function}.",
   "refused.rule-refuses": "Ce document ne peut pas être imprimé ici.",
   "refused.rule-refuses.message": "Impression refusée : {message}",
   "refused.rule-asks": "Imprimer ce document ? Confirmez.",

@@ -103,7 +103,7 @@ export const scans: Translation<typeof source> = {
   "admin.page.scans": "Numérisations",
   "admin.scans.hint": "Les numérisations vont sur la page, l'e-mail ou le dossier de chacun.",
   "admin.scans.scanner": "Scanner",
-  "admin.scans.to": "Envoyer les numérisations vers",
+  "admin.scans.to": "Destination des numérisations",
   "admin.scans.to.portal": "la page de la personne",
   "admin.scans.to.mail": "son e-mail",
   "admin.scans.to.folder": "son dossier",
