@@ -36,7 +36,7 @@ export interface Scan {
   readonly to?: ScanTarget | "fax";
   /** Address to which its scanner sent it as an Internet fax. */
   readonly faxTo?: string;
-  /** It was started at a terminal, not at the machine's own panel. */
+  /** Says that it was started at a terminal, not at the machine's own panel. */
   readonly isFromTerminal?: true;
   /** Its owner has not yet said at the terminal whether it is sent or deleted: it is neither booked nor on their page. */
   readonly isHeld?: true;

@@ -184,7 +184,7 @@ test("each of several logins joins a group, also beside an option that is given 
 
 test("an option for a list takes each value that is given, and any other option the last one", async () => {
   await at("order", "room", "on", "--papers", "Ivory=0.10", "--papers", "Card=0.20", "Blue=0.05");
-  const { papers } = it.box.deps.accounting.ask({ name: "print-room" });
+  const papers = it.box.deps.accounting.ask({ name: "print-room" })?.papers ?? [];
   assert.deepEqual(
     papers.map(({ name }) => name),
     ["Ivory", "Card", "Blue"],
