@@ -20,6 +20,11 @@ const patienceMs = 240_000;
 const credit = async (boxes: Boxes, i: number, login = "amelie"): Promise<number> =>
   (await boxes.at(i).client.call("GET /api/v1/users/{login}", { params: { login } })).balance;
 
+const refusedFunctions = async (boxes: Boxes, i: number): Promise<readonly string[]> => {
+  const { rights } = await boxes.at(i).client.call("GET /api/v1/users/{login}/rights", { params: { login: "amelie" }, query: {} });
+  return rights.flatMap((right) => (right.allowed ? [] : [right.function]));
+};
+
 const topUp = (boxes: Boxes, i: number, once: string, amount = 10_000): Promise<unknown> =>
   boxes.at(i).client.call("POST /api/v1/users/{login}/top-ups", {
     params: { login: "amelie" },
@@ -57,6 +62,11 @@ test("three boxes become one, know the same, keep the same books, and go on when
   const hasRoom = ({ storage }: ClusterBoxView): boolean => storage !== undefined && storage.file > 0 && storage.file < storage.limit / 10;
   for (const i of [0, 1, 2]) await boxes.sees(i, (seen) => seen.boxes.every(hasRoom), "each store's file against its limit");
   for (const i of [0, 1, 2]) assert.equal((await boxes.at(i).client.call("GET /api/v1/ledger/verification", {})).ok, true);
+
+  // A tick that is set at one box holds at the others.
+  assert.ok(!(await refusedFunctions(boxes, 0)).includes("print-color"));
+  await boxes.at(1).client.call("PUT /api/v1/rights/{group}", { params: { group: "*" }, body: { ticks: { "print-color": false } } });
+  for (const i of [0, 2]) await until(async () => (await refusedFunctions(boxes, i)).includes("print-color"), "the tick holds there");
 
   // The box beside the leader is pulled out of the wall.
   const view = await boxes.view(0);

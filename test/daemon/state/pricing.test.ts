@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { plainTicket } from "../../../daemon/domain/document.ts";
-import type { JobId, PriceName } from "../../../daemon/domain/ids.ts";
+import type { JobId, PriceName, PrinterName, ReservationId } from "../../../daemon/domain/ids.ts";
 import type { Job } from "../../../daemon/domain/job.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import { type PriceChange, type PriceProfile, pricesAt } from "../../../daemon/domain/price.ts";
@@ -138,4 +138,27 @@ test("a form that was open while the prices of a day came into force does not pu
   assert.deepEqual(world.propose(asSeen), { refused: "changed-meanwhile", with: { kind: "price", name } });
   const { version = 0 } = pricesAt(seen, world.now);
   assert.deepEqual([world.must({ ...asSeen, version }).mono, isRefusal(world.propose({ ...asSeen, version }))], [500, true]);
+});
+
+test("a profile on three printers is changed once: all three charge the new price, and earlier jobs keep theirs", () => {
+  const world = school();
+  const name = "standard" as PriceName;
+  const printers = ["north", "south", "west"] as PrinterName[];
+  world.must({ name: "set-price", by: operator, profile: { name, mono: money(500), color: money(2000), sizes: { a3: 2000 } } });
+  for (const printer of printers) world.must({ name: "set-printer", by: operator, printer, uri: `folder:/paper/${printer}`, price: name });
+  world.must({ name: "set-queue", by: operator, makeDefault: true, queue: { name: pages, mode: "pull", printers } });
+  const release = (printer: PrinterName, id: string): ReservationId => {
+    world.must({ name: "accept-job", by: byBox, job: jobOf(id, facts(2)) });
+    return world.must({ name: "reserve", by: asAmelie, job: id as JobId, printer, settler: box }).id;
+  };
+  const settle = (reservation: ReservationId): number =>
+    world.must({ name: "settle", by: byBox, reservation, evidence: printed(2) }).charged;
+  for (const [i, printer] of printers.entries()) settle(release(printer, `j1${i}`));
+  const underWay = printers.map((printer, i) => release(printer, `j2${i}`));
+  world.must({ name: "set-price", by: operator, profile: { name, mono: money(800) } });
+  for (const reservation of [...underWay, ...printers.map((printer, i) => release(printer, `j3${i}`))]) settle(reservation);
+  assert.deepEqual(
+    world.rows.flatMap((row) => (row.kind === "job" ? [[row.printer, row.charged]] : [])),
+    [1000, 1000, 1600].flatMap((charged) => printers.map((printer) => [printer, charged])),
+  );
 });
