@@ -1,19 +1,18 @@
 // Copiers beside terminals.
 import type { CodedPerson } from "../copiers/codes/contract.ts";
 import { countersIn } from "../copiers/codes/counters.ts";
-import { copierCode } from "../copiers/codes/people.ts";
+import { copierCodeOf, giveCopierCodes } from "../copiers/codes/people.ts";
 import { codeMakerNamed, codeMakers } from "../copiers/codes/registry.ts";
 import type { CopierPoint } from "../copiers/copier-point.ts";
-import type { Counts } from "../copiers/counts.ts";
 import { makers } from "../copiers/makers/registry.ts";
 import { wirings } from "../copiers/meters/coin-box.ts";
 import { tryCopier } from "../copiers/trial.ts";
-import { controlOf, type Copier } from "../domain/copier.ts";
+import { controlOf, type Copier, type CopierTrial } from "../domain/copier.ts";
 import { defined } from "../domain/defined.ts";
 import type { CopierName, UserId } from "../domain/ids.ts";
 import type { Actor } from "../domain/ledger.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
-import { isPresent, type User } from "../domain/user.ts";
+import type { User } from "../domain/user.ts";
 import { readSheetApart } from "../people/import/sheet-reader.ts";
 import { csvCell } from "../reports/csv.ts";
 import { say } from "../words/index.ts";
@@ -33,6 +32,9 @@ export const copierHandlers: Handlers<typeof copierRoutes> = {
       ...codeMakers.map(({ name, title }) => ({ interface: "codes" as const, name, title })),
       ...wirings.map(({ name }) => ({ interface: "coin-box" as const, name, title: say(language, `copier.wiring.${name}`) })),
     ],
+    boxes: deps.accounting
+      .ask({ name: "boxes" })
+      .flatMap(({ id, name, removed }) => (removed ? [] : [{ id, name, here: id === deps.box }])),
   }),
 
   "PUT /api/v1/copiers/{copier}": async (deps, { params, body: { version, ...change }, by }) => {
@@ -58,28 +60,33 @@ export const copierHandlers: Handlers<typeof copierRoutes> = {
       const { part, made } = body;
       const title = copier.title ?? copier.name;
       const trial = await point
-        .alone((meter) => tryCopier(meter, { part, made, clock: deps.clock, signal }))
+        .trial((meter) => tryCopier(meter, { part, made, clock: deps.clock, signal }))
         .catch(() => refuse("copier-silent", { name: title }));
       if (trial === undefined) return refuse("copier-not-counted", { name: title });
       if (isRefusal(trial)) return trial;
-      // Keeps the count of the first part beside the result of the second.
-      const kept =
-        part === "stopped" && copier.trial ? { ...copier.trial, ...defined({ locked: trial.locked, runsOn: trial.runsOn }) } : trial;
+      const kept = part === "stopped" && copier.trial ? withLock(copier.trial, trial) : trial;
       const set = await deps.accounting.propose({ name: "set-copier", by, copier: { name: copier.name, trial: kept } });
       return isRefusal(set) ? set : copierView(deps, set);
     }),
 
-  "GET /api/v1/copiers/{copier}/codes": (deps, { params }) =>
+  "GET /api/v1/copiers/{copier}/codes": (deps, { params, by }) =>
     withPoint(deps, params.copier, async (copier, point) => {
-      const people = await peopleAt(deps, copier);
-      await point.listCodes(people.map(({ id }) => id));
+      const people: CodedUser[] = [];
+      for await (const users of everyUser(deps)) {
+        const listed = users.filter((user) => mayCopy(deps, copier, user));
+        const lacking = listed.flatMap(({ id }) => (copierCodeOf(deps, id) ? [] : [id]));
+        const refusal = await giveCopierCodes(deps, lacking, by);
+        if (refusal) return refusal;
+        people.push(...withCodes(deps, listed));
+      }
+      await point.listCodes(people.map(({ user }) => user));
       const lines = codeMakerNamed(copier.profile)
         .list(people)
         .map((cells) => `${cells.map(csvCell).join(",")}\r\n`);
       return { name: `${copier.name}-codes.csv`, type: "text/csv; charset=utf-8", body: Buffer.from(lines.join("")) };
     }),
 
-  "POST /api/v1/copiers/{copier}/codes": (deps, { params, document, by }) =>
+  "POST /api/v1/copiers/{copier}/codes": (deps, { params, query, document, by }) =>
     withPoint(deps, params.copier, async (copier, point) => {
       const rows = await readSheetApart(document, deps.clock);
       if (typeof rows === "string") return refuse("bad-input", { field: "file", detail: `list-${rows}` });
@@ -89,21 +96,30 @@ export const copierHandlers: Handlers<typeof copierRoutes> = {
         maker,
       );
       if (!read) return refuse("bad-input", { field: "file", detail: "no-counters" });
-      const owners = new Map((await peopleAt(deps, copier)).map((person) => [maker.keyOf(person), person.id]));
-      const known = new Map<UserId, Counts>();
-      for (const { code, counts } of read) {
-        const owner = owners.get(code);
-        if (owner !== undefined) known.set(owner, counts);
-      }
-      const unknown = read.flatMap(({ code }) => (owners.has(code) ? [] : [code]));
-      const pages = await point.readCodes(known);
-      if (known.size > 0 && copier.trial === undefined) await learnCodes(deps, copier.name, by);
-      return { people: known.size, pages, unknown };
+      // Also of people who have left or may copy no longer: their pages were made.
+      const owners = new Map<string, UserId>();
+      for await (const users of everyUser(deps)) for (const person of withCodes(deps, users)) owners.set(maker.keyOf(person), person.user);
+      const owned = read.map((row) => ({ ...row, ...defined({ user: owners.get(row.code) }) }));
+      const outcome = await point.readCodes({ rows: owned, ...defined({ reset: query.reset }) });
+      if (outcome === "backwards") return refuse("copier-codes-lower");
+      if (outcome === "other") return refuse("copier-codes-other");
+      const unknown = owned.flatMap(({ code, user }) => (user === undefined ? [code] : []));
+      const people = owned.length - unknown.length;
+      if (people > 0 && copier.trial === undefined) await learnCodes(deps, copier.name, by);
+      return outcome === "repeat" ? { people, pages: 0, unknown, repeat: true as const } : { people, pages: outcome, unknown };
     }),
 
-  "GET /api/v1/me/copier-code": ({ accounting, secrets }, { me }) => {
-    const hasCodes = accounting.ask({ name: "copiers" }).some((copier) => copier.interface === "codes");
-    return hasCodes ? { code: copierCode(secrets, me.id) } : {};
+  "GET /api/v1/me/copier-code": (deps, { me }) => {
+    const own = copierCodeOf(deps, me.id);
+    if (!own) return {};
+    const { code, id, pin } = own;
+    const there = deps.accounting
+      .ask({ name: "copiers" })
+      .flatMap((copier) => (copier.interface === "codes" ? [codeMakerNamed(copier.profile)] : []));
+    return defined({
+      code: there.some(({ asksPin }) => !asksPin) ? code : undefined,
+      department: there.some(({ asksPin }) => asksPin) ? { id, pin } : undefined,
+    });
   },
 
   "POST /api/v1/kiosk/copies": ({ copiers }, { terminal, body }) => {
@@ -113,11 +129,17 @@ export const copierHandlers: Handlers<typeof copierRoutes> = {
   },
 };
 
+/** Keeps the count of the first part beside the result of the second, which replaces that of an earlier test of the lock. */
+const withLock = ({ at, made, counted }: CopierTrial, { locked, runsOn }: CopierTrial): CopierTrial => ({
+  ...{ at, made, counted },
+  ...defined({ locked, runsOn }),
+});
+
 /** Counters by people's codes show that it asks for them: no trial copies are needed. */
 const learnCodes = ({ accounting, clock }: Deps, name: CopierName, by: Actor): Promise<unknown> =>
   accounting.propose({ name: "set-copier", by, copier: { name, trial: { at: clock.now(), made: 0, counted: 0 } } });
 
-function copierView({ copiers }: Pick<Deps, "copiers">, { version = 1, ...copier }: Copier): CopierView {
+function copierView({ copiers }: Pick<Deps, "copiers">, { version = 1, movedAt: _own, ...copier }: Copier): CopierView {
   const point = copiers.point(copier.name);
   return { ...copier, control: controlOf(copier), ...defined({ silentSince: point?.silentSince, alarm: point?.record.alarm }), version };
 }
@@ -136,18 +158,25 @@ async function withPoint<T>(
   return refuse("copier-elsewhere", { name: copier.title ?? name, box: box ? box.name : "" });
 }
 
-/** People who may copy there, with their codes; of those whom the caller may see. */
-async function peopleAt({ accounting, secrets, clock }: Deps, copier: Copier): Promise<readonly (CodedPerson & Pick<User, "id">)[]> {
-  const people: (CodedPerson & Pick<User, "id">)[] = [];
-  const isSeen = (user: User): boolean => isPresent(user, clock.now()) && accounting.ask({ name: "user", id: user.id }) !== undefined;
+/** All users, some at a time, whatever the caller's scope. */
+async function* everyUser({ accounting, clock }: Deps): AsyncIterable<readonly User[]> {
   for (let after: UserId | undefined; ; await clock.sleep(0)) {
     const users = accounting.ask({ name: "users-after", limit: learntAtOnce, ...defined({ after }) });
-    for (const user of users.filter(isSeen)) {
-      const terms = accounting.ask({ name: "copier-terms", copier: copier.name, user: user.id });
-      if (terms?.functions.includes("copy"))
-        people.push({ id: user.id, login: user.login, name: user.name, code: copierCode(secrets, user.id) });
-    }
+    yield users;
     after = users.at(-1)?.id;
-    if (users.length < learntAtOnce) return people;
+    if (users.length < learntAtOnce) return;
   }
 }
+
+/** Says whether a user may copy there, and the caller may see them. */
+const mayCopy = ({ accounting }: Deps, copier: Copier, { id }: User): boolean =>
+  accounting.ask({ name: "user", id }) !== undefined &&
+  accounting.ask({ name: "copier-terms", copier: copier.name, user: id })?.functions.includes("copy") === true;
+
+type CodedUser = CodedPerson & { readonly user: UserId };
+
+const withCodes = (deps: Deps, users: readonly User[]): readonly CodedUser[] =>
+  users.flatMap(({ id: user, login, name }) => {
+    const code = copierCodeOf(deps, user);
+    return code ? [{ ...code, user, login, name }] : [];
+  });

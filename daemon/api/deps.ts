@@ -84,7 +84,7 @@ export interface Deps {
   readonly network: SiteNetwork;
   readonly time: Pick<ClockWatch, "trust" | "confirm">;
   readonly terminals: Terminals;
-  readonly copiers: Pick<Copiers, "point" | "running" | "propose" | "panel">;
+  readonly copiers: Pick<Copiers, "point" | "running" | "propose" | "panel" | "missed">;
   /** Absent: the settings enable no simulated devices. */
   readonly simulation?: Simulation;
   readonly signIn: Pick<SignIn, "byPassword">;

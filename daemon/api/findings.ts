@@ -61,6 +61,7 @@ export function urgentFindings(deps: Deps, status: BoxStatus, language: Language
     ...approvals(deps),
     ...backups(deps, language),
     ...coins(deps),
+    ...copiers(deps),
     ...devices(status),
     ...truth(status),
     ...storage(deps),
@@ -121,6 +122,14 @@ function* coins({ accounting }: Deps): Iterable<FindingFacts> {
   for (const { till, state } of accounting.ask({ name: "tills" }))
     if (state?.unclaimed?.length)
       yield { level: "advice", code: "coins-unclaimed", subject: till.name, facts: { name: till.title ?? till.name } };
+}
+
+/** Copiers whose pages are not charged: their counters are in doubt, or sign-ins at this box do not reach them. */
+function* copiers({ accounting, copiers: counted }: Deps): Iterable<FindingFacts> {
+  for (const { name: subject, title: name = subject } of accounting.ask({ name: "copiers" }))
+    if (counted.point(subject)?.record.alarm) yield { level: "needs", code: "copier-alarm", subject, facts: { name } };
+  for (const { name: subject, title: name = subject } of counted.missed())
+    yield { level: "needs", code: "copier-elsewhere", subject, facts: { name } };
 }
 
 /** Cards that one person wanted and another has: often one that changed hands. */

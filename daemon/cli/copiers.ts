@@ -1,15 +1,23 @@
 // Command `copier`: copiers beside terminals, whose copies, scans and faxes are counted.
 import { readFile } from "node:fs/promises";
 import { defined } from "../domain/defined.ts";
-import { copierInterfaces } from "../domain/copier.ts";
+import { codeResets, copierInterfaces } from "../domain/copier.ts";
+import type { BoxId } from "../domain/ids.ts";
 import { type Language, say } from "../words/index.ts";
-import { type Cli, type RunCommand, Usage } from "./context.ts";
+import { type Cli, type Context, type RunCommand, Usage } from "./context.ts";
 import { table } from "./table.ts";
 
 export const copierCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command("copier", say(language, "cli.help.copier"), (copier) => copierVerbs(copier, run, language));
 
 const named = (y: Cli) => y.positional("name", { type: "string", demandOption: true });
+
+async function boxNamed({ client, language }: Context, name: string): Promise<BoxId> {
+  const { boxes } = await client.call("GET /api/v1/copiers", {});
+  const box = boxes.find((each) => each.name === name);
+  if (!box) throw new Usage(say(language, "cli.usage.copier-box", { boxes: boxes.map((each) => each.name).join(", ") }));
+  return box.id as BoxId;
+}
 
 const copierVerbs = (copier: Cli, run: RunCommand, language: Language): Cli =>
   copier
@@ -32,7 +40,7 @@ const copierVerbs = (copier: Cli, run: RunCommand, language: Language): Cli =>
       "set <name>",
       say(language, "cli.help.copier.set"),
       (y) => {
-        const text = (key: "address" | "terminal" | "printer" | "profile" | "module" | "price" | "title") =>
+        const text = (key: "address" | "terminal" | "printer" | "profile" | "module" | "price" | "title" | "box") =>
           ({ type: "string", requiresArg: true, describe: say(language, `cli.option.copier.${key}`) }) as const;
         return named(y)
           .option("address", text("address"))
@@ -42,10 +50,12 @@ const copierVerbs = (copier: Cli, run: RunCommand, language: Language): Cli =>
           .option("profile", text("profile"))
           .option("module", text("module"))
           .option("price", text("price"))
-          .option("title", text("title"));
+          .option("title", text("title"))
+          .option("counted-by", text("box"));
       },
-      run(async (context, { name, address, terminal, printer, interface: way, profile, module, price, title }) => {
-        const body = defined({ address, terminal, printer, interface: way, profile, module, price, title });
+      run(async (context, { name, address, terminal, printer, interface: way, profile, module, price, title, "counted-by": box }) => {
+        const id = box === undefined ? undefined : await boxNamed(context, box);
+        const body = defined({ address, terminal, printer, interface: way, profile, module, price, title, box: id });
         const value = await context.client.call("PUT /api/v1/copiers/{copier}", { params: { copier: name }, body });
         return {
           value,
@@ -72,20 +82,24 @@ const copierVerbs = (copier: Cli, run: RunCommand, language: Language): Cli =>
       (y) =>
         named(y)
           .positional("file", { type: "string", demandOption: true })
-          .option("read", { type: "boolean", default: false, describe: say(language, "cli.option.copier.read") }),
-      run(async (context, { name, file, read }) => {
+          .option("read", { type: "boolean", default: false, describe: say(language, "cli.option.copier.read") })
+          .option("reset", { choices: codeResets, requiresArg: true, describe: say(language, "cli.option.copier.reset") }),
+      run(async (context, { name, file, read, reset }) => {
         const params = { copier: name };
-        if (!read) {
+        if (!read && reset === undefined) {
           await context.client.save("GET /api/v1/copiers/{copier}/codes", { params }, file);
           return { value: { file }, lines: [say(context.language, "cli.voucher.written", { file })] };
         }
         const document = await readFile(file).catch(() => {
           throw new Usage(say(context.language, "cli.usage.file", { file }));
         });
-        const value = await context.client.call("POST /api/v1/copiers/{copier}/codes", { params, document });
+        const value = await context.client.call("POST /api/v1/copiers/{copier}/codes", { params, query: defined({ reset }), document });
         const { pages: n, unknown } = value;
         const others = say(context.language, "admin.copier.codes.unknown", { n: unknown.length, codes: unknown.join(", ") });
-        return { value, lines: [say(context.language, "admin.copier.codes.done", { n }), ...(unknown.length > 0 ? [others] : [])] };
+        const done = value.repeat
+          ? say(context.language, "admin.copier.codes.repeat")
+          : say(context.language, "admin.copier.codes.done", { n });
+        return { value, lines: [done, ...(unknown.length > 0 ? [others] : [])] };
       }),
     )
     .command(

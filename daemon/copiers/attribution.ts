@@ -1,76 +1,77 @@
-// Gives the pages between two looks at a copier's counters to whoever alone can have made them, and lists the others. PURE.
-import { hash } from "node:crypto";
-import type { CopierReview } from "../domain/copier.ts";
+// Gives the pages between two looks at a copier's counters to the only visitor who can have made them, and lists the others. PURE.
+import type { CopierControl, CopierReview } from "../domain/copier.ts";
 import { defined } from "../domain/defined.ts";
-import type { UserId } from "../domain/ids.ts";
-import { type Counts, madeBetween, type MadePages } from "./counts.ts";
-import type { CopierRecord, UnbookedPages } from "./record.ts";
-import { type CopierVisit, makerOf, stillLate } from "./visits.ts";
+import { type CounterAlarm, type Counts, madeBetween, type MadePages } from "./counts.ts";
+import type { CopierRecord, CounterLook, UnbookedPages } from "./record.ts";
+import { makerOf, stillLate } from "./visits.ts";
 
-export interface LookAt {
-  readonly at: number;
-  readonly counts: Counts;
+/** A look at the counters, with what is known of the copier. */
+export interface LookAt extends CounterLook {
   readonly lateMs: number;
-  /** True where only people who are signed in can copy. */
-  readonly isLocked: boolean;
+  readonly control: CopierControl;
   /** A print was under way, and moved the same counters: the pages are none of a copier's. */
   readonly hasPrinted: boolean;
 }
 
-export function afterLook(record: CopierRecord, look: LookAt): CopierRecord {
-  const { at, counts, lateMs } = look;
-  const { look: before } = record;
-  const next = { ...record, look: { at, counts }, visits: stillLate(record.visits, at, lateMs) };
-  if (!before) return next;
-  const made = madeBetween(before.counts, counts);
-  if (typeof made === "string") return { ...next, alarm: { at, why: made } };
-  if (made.length === 0 || look.hasPrinted) return next;
-  const maker = makerOf(record.visits, { since: before.at, until: at, lateMs, isLocked: look.isLocked });
-  return { ...next, unbooked: made.reduce((all, pages) => added(all, pages, maker, at), record.unbooked) };
-}
+/** User who pays for pages, or the reason why they are listed. */
+type PageOwner = Pick<UnbookedPages, "user" | "activity" | "review">;
 
+const unchecked: PageOwner = { review: "copied-unchecked" };
 const reviews = { nobody: "copied-by-nobody", two: "copied-by-two" } as const satisfies Record<string, CopierReview>;
 
-/** Files with counters that are known again: some years of monthly ones. */
-const keptFiles = 60;
-
-/**
- * After a file with counters by code was read. Who had none before begins at 0, where a list with their code was made. An older file that
- * comes once more says nothing: its lower counters would look like those of a copier that was set back.
- */
-export function afterCodes(record: CopierRecord, read: ReadonlyMap<UserId, Counts>, at: number): CopierRecord {
-  const file = hash("sha256", JSON.stringify([...read]), "base64url");
-  const { files = [] } = record;
-  // A copier has nothing but zeros after each time that it was set back.
-  const hasPages = [...read.values()].some((counts) => Object.values(counts).some((count) => count > 0));
-  if (hasPages && files.includes(file)) return record;
-  let unbooked = record.unbooked;
-  const codes: Record<UserId, Counts> = { ...record.codes };
-  for (const [user, counts] of read) {
-    const before = codes[user];
-    codes[user] = counts;
-    const zeros = Object.fromEntries(Object.keys(counts).map((name) => [name, 0]));
-    const made = before && madeBetween({ ...zeros, ...before }, { ...before, ...counts });
-    // Counters that were set back on the copier begin anew, with what they have by now.
-    const pages = made === "backwards" ? madeBetween(zeros, counts) : made;
-    if (Array.isArray(pages)) unbooked = pages.reduce((all, each) => added(all, each, { user, from: at }, at), unbooked);
-  }
-  return { ...record, codes, unbooked, files: [...files, file].slice(-keptFiles) };
+/** Record after a look. Counters that went down or jumped are not counted from: they may come back. */
+export function afterLook(record: CopierRecord, look: LookAt): CopierRecord {
+  const { at, counts, lateMs, control } = look;
+  const { doubt, alarm: _cleared, ...kept } = record;
+  const before = doubt?.believed ?? record.look;
+  const next = { ...kept, look: { at, counts }, visits: stillLate(record.visits, at, lateMs) };
+  if (!before) return next;
+  const made = madeBetween(comparable(before.counts, counts), counts);
+  // Without a good trial no look was believed: it may have been of another machine.
+  if (typeof made === "string") return control === "none" ? next : { ...next, ...doubted(record, { before, look, why: made }) };
+  if (look.hasPrinted) return next;
+  return { ...next, unbooked: withPages(record.unbooked, made, ownerOf(record, before, look), at) };
 }
 
-/** Pages of one person that follow each other are one job, until they are being booked. */
-function added(
+/** Record once the operator's trial has shown that the counters are right as they stand. Pages that they counted while in doubt are listed. */
+export function afterTrial({ doubt, alarm: _cleared, ...record }: CopierRecord, before: CounterLook | undefined): CopierRecord {
+  const made = doubt && before && madeBetween(doubt.first, before.counts);
+  return before && Array.isArray(made) ? { ...record, unbooked: withPages(record.unbooked, made, unchecked, before.at) } : record;
+}
+
+/** A stored look without received faxes has them among its sent ones, or its scans: only its copies can be compared. */
+function comparable(before: Counts, counts: Counts): Counts {
+  if (before["fax-in"] !== undefined || counts["fax-in"] === undefined) return before;
+  return { ...counts, ...defined({ copy: before.copy, "copy-color": before["copy-color"] }) };
+}
+
+function doubted(
+  { doubt, alarm, visits }: CopierRecord,
+  { before, look, why }: { readonly before: CounterLook; readonly look: LookAt; readonly why: CounterAlarm },
+): Pick<CopierRecord, "doubt" | "alarm"> {
+  const isMixed = look.hasPrinted || stillLate(visits, look.at, look.lateMs).length < visits.length || undefined;
+  return { alarm: { at: alarm?.at ?? look.at, why }, doubt: { believed: before, first: look.counts, ...doubt, ...defined({ isMixed }) } };
+}
+
+function ownerOf({ visits, doubt }: CopierRecord, before: CounterLook, { at, lateMs, control }: LookAt): PageOwner {
+  if (control === "none" || doubt?.isMixed) return unchecked;
+  const maker = makerOf(visits, { since: before.at, until: at, lateMs, isLocked: control === "locked" });
+  return typeof maker === "string" ? { review: reviews[maker] } : defined({ user: maker.user, activity: maker.activity });
+}
+
+/** Adds pages to those that wait. Pages of one owner that follow each other are one job, until they are being booked. */
+export const withPages = (
   all: readonly UnbookedPages[],
-  { service, mono, color }: MadePages,
-  maker: CopierVisit | "nobody" | "two",
+  made: readonly MadePages[],
+  owner: PageOwner,
   at: number,
-): readonly UnbookedPages[] {
-  const whose = typeof maker === "string" ? { review: reviews[maker] } : defined({ user: maker.user, activity: maker.activity });
+): readonly UnbookedPages[] => made.reduce((sum, pages) => added(sum, { ...pages, ...(pages.received ? {} : owner), at }), all);
+
+function added(all: readonly UnbookedPages[], pages: UnbookedPages): readonly UnbookedPages[] {
+  const { mono, color, at } = pages;
   const isSame = (one: UnbookedPages): boolean =>
-    one.job === undefined &&
-    one.service === service &&
-    (["user", "activity", "review"] as const).every((field) => one[field] === (whose as Partial<UnbookedPages>)[field]);
+    one.job === undefined && (["service", "received", "user", "activity", "review"] as const).every((field) => one[field] === pages[field]);
   const last = all.findLastIndex(isSame);
-  if (last < 0) return [...all, { service, mono, color, ...whose, at }];
+  if (last < 0) return [...all, pages];
   return all.map((one, place) => (place === last ? { ...one, mono: one.mono + mono, color: one.color + color, at } : one));
 }

@@ -1,6 +1,6 @@
 // One copier beside a terminal of this box: looks at its counters, opens it for whoever is signed in, and books what came out.
 import type { Accounting } from "../accounting.ts";
-import { controlOf, type Copier, type CopierFunction, type CopierService, type CopierTerms } from "../domain/copier.ts";
+import { controlOf, type Copier, type CopierFunction, type CopierService, type CopierTerms, type CopierTrial } from "../domain/copier.ts";
 import { defined } from "../domain/defined.ts";
 import type { JobId, UserId } from "../domain/ids.ts";
 import type { Actor } from "../domain/ledger.ts";
@@ -10,7 +10,8 @@ import type { Clock } from "../runtime/clock.ts";
 import type { Log } from "../runtime/log.ts";
 import { type Random, uuidv7 } from "../runtime/random.ts";
 import { allowedNow, costOf } from "./allowed.ts";
-import { afterCodes, afterLook } from "./attribution.ts";
+import { afterLook, afterTrial } from "./attribution.ts";
+import { afterCodes, type CodeReading, type ReadingOutcome } from "./codes/readings.ts";
 import type { Counts } from "./counts.ts";
 import type { CopierMeter } from "./meters/contract.ts";
 import type { CopierFile, CopierRecord, UnbookedPages } from "./record.ts";
@@ -56,7 +57,7 @@ export interface CopierPointParts {
   readonly accounting: Pick<Accounting, "ask" | "propose">;
   readonly by: Actor;
   /** Word for its pages in lists. */
-  readonly titleOf: (service: CopierService) => string;
+  readonly titleOf: (service: CopierService | "fax-in") => string;
   readonly nextNumber: () => Promise<number>;
   /** A print is under way at the same machine. */
   readonly isPrinting: () => boolean;
@@ -87,7 +88,7 @@ export class CopierPoint {
   #seenAt = 0;
   /** Last look, also where nothing had moved. */
   #lookedAt: number;
-  #printedAt = Number.NEGATIVE_INFINITY;
+  #printedAt: number;
   #silentSince: number | undefined;
   /** Functions that it was opened for. undefined: nobody knows, as after a start; it is closed first. */
   #opened: string | undefined;
@@ -98,7 +99,12 @@ export class CopierPoint {
 
   constructor(parts: CopierPointParts) {
     this.#parts = parts;
-    const { look, visits } = parts.file.record;
+    const { movedAt } = parts.copier;
+    // Another box has counted since this file was written: its pages would be booked again.
+    if (movedAt !== undefined && movedAt !== parts.file.record.movedAt)
+      void this.#write(({ unbooked }) => ({ visits: [], unbooked, movedAt }));
+    const { look, visits, printedAt = Number.NEGATIVE_INFINITY } = parts.file.record;
+    this.#printedAt = printedAt;
     this.#lookedAt = look?.at ?? parts.clock.now();
     // The box stopped while somebody was signed in: the terminal would have signed them out since.
     const until = Math.min(parts.clock.now(), this.#lookedAt + aliveMs + leftMs);
@@ -133,36 +139,50 @@ export class CopierPoint {
     };
   }
 
-  /** Calls `act` with its counters and the way to open it, while nothing that it counts is booked. */
-  async alone<T>(act: (meter: CopierMeter) => Promise<T>): Promise<T> {
+  /** Notes that a print begins or ends at the same machine, which may be between two looks. */
+  notePrint(): void {
+    if (!this.#parts.meter.countsPrints) return;
+    const printedAt = this.#parts.clock.now();
+    this.#printedAt = printedAt;
+    void this.#next(() => this.#write((record) => ({ ...record, printedAt }))).catch(() => undefined);
+  }
+
+  /** Runs trial copies, of which nothing is booked. Once some were counted, its counters are believed as they stand. */
+  trial(act: (meter: CopierMeter) => Promise<CopierTrial | undefined>): Promise<CopierTrial | undefined> {
     return this.#next(async () => {
+      const first = await this.#read();
+      if (first) await this.#account(first);
+      const { look } = this.record;
       try {
-        return await act(this.#parts.meter);
+        const trial = await act(this.#parts.meter);
+        if (trial) await this.#write((record) => afterTrial(record, look));
+        return trial;
       } finally {
         const counts = await this.#read();
+        this.#lookedAt = this.#parts.clock.now();
         if (counts) await this.#write((record) => ({ ...record, look: { at: this.#lookedAt, counts } }));
         this.#opened = undefined;
       }
     });
   }
 
-  /** Takes counters by person out of a file. Answers how many pages are new. */
-  readCodes(read: ReadonlyMap<UserId, Counts>): Promise<number> {
+  /** Takes the counters by code of a file, and books what is new. */
+  readCodes(reading: CodeReading): Promise<ReadingOutcome> {
     return this.#next(async () => {
-      const pagesOf = ({ unbooked }: CopierRecord): number => unbooked.reduce((sum, { mono, color }) => sum + mono + color, 0);
-      const before = pagesOf(this.record);
-      await this.#write((record) => afterCodes(record, read, this.#parts.clock.now()));
-      const pages = pagesOf(this.record) - before;
+      const { record, outcome } = afterCodes(this.record, reading, this.#parts.clock.now());
+      await this.#write(() => record);
       this.#later(togetherMs);
-      return pages;
+      return outcome;
     });
   }
 
-  /** A list with the codes of these people was made: those who were on none begin at 0. */
+  /** Notes that a list with the codes of these people was made: those who were on none begin at 0. */
   listCodes(people: readonly UserId[]): Promise<void> {
-    return this.#next(() =>
-      this.#write((record) => ({ ...record, codes: { ...Object.fromEntries(people.map((user) => [user, {}])), ...record.codes } })),
-    );
+    return this.#next(async () => {
+      // Files were read at another box: only the next one tells where the counters stand.
+      if (this.#parts.copier.trial && !this.record.files) return;
+      await this.#write((record) => ({ ...record, codes: { ...Object.fromEntries(people.map((user) => [user, {}])), ...record.codes } }));
+    });
   }
 
   /** Closes the copier, too: while nothing counts it, copies would be free. */
@@ -171,6 +191,13 @@ export class CopierPoint {
     this.#cancel();
     this.#visitor = undefined;
     await this.#next(() => this.#end()).catch(() => undefined);
+  }
+
+  /** Books what still waits, after `close`: this box counts the copier no longer. */
+  bookRest(): Promise<void> {
+    return this.#next(async () => {
+      for (const pages of this.record.unbooked) if (!(await this.#bookOne(pages))) return;
+    });
   }
 
   /** Acts follow each other: each reads and writes what the one before left. */
@@ -245,11 +272,11 @@ export class CopierPoint {
     if (hasMoved || (this.#visitor !== undefined && at - (look?.at ?? 0) >= aliveMs)) {
       const hasPrinted = this.#printedAt + meter.lateMs > this.#lookedAt;
       const since = look && { ...look, at: this.#lookedAt };
-      const isLocked = controlOf(copier) === "locked";
+      const printedAt = hasPrinted ? this.#printedAt : undefined;
       await this.#write((record) =>
         afterLook(
-          { ...record, ...defined({ look: since }) },
-          { at: hasMoved ? this.#seenAt : at, counts, lateMs: meter.lateMs, isLocked, hasPrinted },
+          { ...record, ...defined({ look: since, printedAt }) },
+          { at: hasMoved ? this.#seenAt : at, counts, lateMs: meter.lateMs, control: controlOf(copier), hasPrinted },
         ),
       );
     }
@@ -317,7 +344,8 @@ export class CopierPoint {
   #functions(): readonly CopierFunction[] {
     const visitor = this.#visitor;
     const terms = visitor && this.#termsOf(visitor);
-    if (!terms || terms.asksActivity) return [];
+    // Copies would be free while its counters are in doubt.
+    if (!terms || terms.asksActivity || this.record.doubt) return [];
     return allowedNow(
       terms,
       this.record.unbooked.filter((each) => each.user === visitor.user),
@@ -373,7 +401,7 @@ export class CopierPoint {
     const job = pages.job ?? { id: uuidv7(clock.now(), random) as JobId, number: await nextNumber() };
     // Durable before it is sent: after a crash the same job is booked again, which is once.
     if (!pages.job) await this.#write((record) => replaced(record, pages, { ...pages, job }));
-    const { service, mono, color, user, activity, review } = pages;
+    const { service, mono, color, user, activity, review, received } = pages;
     const sides = [
       { color: false, size: "a4" as const, count: mono },
       { color: true, size: "a4" as const, count: color },
@@ -387,10 +415,10 @@ export class CopierPoint {
           job: job.id,
           number: job.number,
           service,
-          title: titleOf(service),
+          title: titleOf(received ? "fax-in" : service),
           sides,
         },
-        ...defined({ user, activity, review }),
+        ...defined({ user, activity, review, received }),
         madeAt: pages.at,
       })
       .catch((error: unknown) => {

@@ -3,7 +3,9 @@ import { join } from "node:path";
 import { type IoModule, openIoModule } from "../../devices/index.ts";
 import type { Accounting } from "../accounting.ts";
 import type { Copier } from "../domain/copier.ts";
-import type { BoxId, CopierName, PrinterName, TerminalName, UserId } from "../domain/ids.ts";
+import type { BoxId, CopierName, JobId, PrinterName, TerminalName, UserId } from "../domain/ids.ts";
+import type { Job } from "../domain/job.ts";
+import { deviceOf } from "../domain/printing.ts";
 import type { Guard } from "../printing/printers/drivers/guard.ts";
 import type { SnmpDeps } from "../printing/printers/snmp/line.ts";
 import type { Clock } from "../runtime/clock.ts";
@@ -47,6 +49,10 @@ export class Copiers {
   readonly #running = new Map<CopierName, RunningCopier>();
   /** Copiers that end what they are at: until then nothing else reads or writes their files. */
   readonly #stopping = new Map<CopierName, Promise<void>>();
+  /** Printers of the jobs that are being printed. */
+  readonly #printing = new Map<JobId, PrinterName>();
+  /** Copiers of other boxes, beside whose terminals a user signed in at this one. */
+  readonly #missed = new Set<CopierName>();
   #isClosed = false;
   readonly #unfollow: () => void;
 
@@ -55,11 +61,13 @@ export class Copiers {
     this.#sync();
     this.#unfollow = parts.accounting.follow((fact) => {
       if (fact.kind === "config") this.#sync();
+      else if (fact.kind === "job") this.#jobChanged(fact.job, fact.ended);
     });
   }
 
   /** Opens the copier beside a terminal for who signed in there. undefined: there is none that this box counts. */
   visit(terminal: TerminalName, visitor: CopierVisitor): CopierVisitHandle | undefined {
+    for (const copier of this.#elsewhere()) if (copier.terminal === terminal) this.#missed.add(copier.name);
     const beside = this.#beside(terminal);
     if (beside.length === 0) return undefined;
     const visits = beside.map(({ point }) => point.visit(visitor));
@@ -73,6 +81,28 @@ export class Copiers {
   asksActivity(terminal: TerminalName, user: UserId): boolean {
     const { accounting } = this.#parts;
     return this.#beside(terminal).some(({ copier }) => accounting.ask({ name: "copier-terms", copier: copier.name, user })?.asksActivity);
+  }
+
+  /** Copiers that a sign-in at this box did not reach, because another box counts them. */
+  missed(): readonly Copier[] {
+    return this.#elsewhere().filter(({ name }) => this.#missed.has(name));
+  }
+
+  #elsewhere(): readonly Copier[] {
+    const { accounting, box } = this.#parts;
+    return accounting
+      .ask({ name: "copiers" })
+      .filter((copier) => copier.box !== box && ["counters", "coin-box"].includes(copier.interface));
+  }
+
+  /** Tells each copier of a print that begins or ends at the same machine. */
+  #jobChanged(job: Job, hasEnded: boolean): void {
+    const now = job.reservation === undefined ? undefined : job.printer;
+    const printer = now ?? this.#printing.get(job.id);
+    if (printer === undefined) return;
+    if (now === undefined || hasEnded) this.#printing.delete(job.id);
+    else this.#printing.set(job.id, now);
+    for (const { copier, point } of this.#running.values()) if (isSameMachine(this.#parts.accounting, copier, printer)) point.notePrint();
   }
 
   #beside(terminal: TerminalName): readonly RunningCopier[] {
@@ -117,14 +147,15 @@ export class Copiers {
     for (const [name, running] of this.#running) {
       if (JSON.stringify(wanted.get(name)) === running.set) continue;
       this.#running.delete(name);
-      this.#stopping.set(name, this.#end(name, running));
+      this.#stopping.set(name, this.#end(name, running, wanted.has(name)));
     }
     for (const copier of wanted.values()) if (!this.#running.has(copier.name) && !this.#stopping.has(copier.name)) this.#start(copier);
   }
 
   /** Stops a copier, and starts it again as it is set up by then. */
-  async #end(name: CopierName, running: RunningCopier): Promise<void> {
+  async #end(name: CopierName, running: RunningCopier, stays: boolean): Promise<void> {
     await stop(running);
+    if (!stays) await running.point.bookRest().catch(() => undefined);
     this.#stopping.delete(name);
     if (!this.#isClosed) this.#sync();
   }
@@ -137,7 +168,7 @@ export class Copiers {
       ...this.#parts,
       ...{ copier, meter, file, log: log.child("copiers") },
       by: { kind: "box", name: box },
-      isPrinting: () => isPrinting(accounting, copier.printer),
+      isPrinting: () => accounting.ask({ name: "reservations" }).some(({ printer }) => isSameMachine(accounting, copier, printer)),
     });
     this.#running.set(copier.name, { set: JSON.stringify(copier), copier, point, ...devices });
   }
@@ -161,5 +192,9 @@ async function stop({ point, module }: RunningCopier): Promise<void> {
   module?.close();
 }
 
-const isPrinting = (accounting: Pick<Accounting, "ask">, printer: PrinterName | undefined): boolean =>
-  printer !== undefined && accounting.ask({ name: "reservations" }).some((reservation) => reservation.printer === printer);
+/** Says whether a printer is the copier's machine: the one that it names, or any other at its address. */
+function isSameMachine(accounting: Pick<Accounting, "ask">, copier: Copier, name: PrinterName): boolean {
+  if (name === copier.printer) return true;
+  const printer = accounting.ask({ name: "printer", printer: name });
+  return printer !== undefined && deviceOf(printer) === copier.address.toLowerCase();
+}

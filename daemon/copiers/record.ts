@@ -16,14 +16,38 @@ export interface UnbookedPages {
   readonly user?: UserId;
   readonly activity?: string;
   readonly review?: CopierReview;
+  /** Faxes that came in. */
+  readonly received?: true;
   /** Time of the last page among them, ms since 1970. */
   readonly at: number;
   /** Given once they are about to be booked: then none is added. */
   readonly job?: { readonly id: JobId; readonly number: number };
 }
 
+/** Counters at a time, ms since 1970. */
+export interface CounterLook {
+  readonly at: number;
+  readonly counts: Counts;
+}
+
+/** Counters that are not believed, since they went down or jumped. */
+export interface CounterDoubt {
+  /** Last look that was believed: counting goes on from it when they are back. */
+  readonly believed: CounterLook;
+  /** Counters when the doubt began. */
+  readonly first: Counts;
+  /** Since then a visit has ended or a print ran: pages cannot be given to a visitor. */
+  readonly isMixed?: true;
+}
+
+/** Content of a copier's file. */
 export interface CopierRecord {
-  readonly look?: { readonly at: number; readonly counts: Counts };
+  readonly look?: CounterLook;
+  readonly doubt?: CounterDoubt;
+  /** Last time at which the same machine printed, ms since 1970; only where prints move its counters. */
+  readonly printedAt?: number;
+  /** `movedAt` of the copier for which the counters here were read. */
+  readonly movedAt?: number;
   readonly visits: readonly CopierVisit[];
   /** Oldest first. */
   readonly unbooked: readonly UnbookedPages[];

@@ -32,6 +32,8 @@ export interface Copier {
   readonly price?: PriceName;
   /** Box that counts it: the one beside it. */
   readonly box?: BoxId;
+  /** Time at which another box took it over, ms since 1970: counters that a box kept from before are out of date. */
+  readonly movedAt?: number;
   readonly trial?: CopierTrial;
   readonly version?: number;
 }
@@ -79,6 +81,10 @@ export type CopierService = (typeof copierServices)[number];
 
 /**
  * Reason why pages of a copier are listed: nobody was signed in, two people could have made them, the credit or the right of the person did not
- * cover them.
+ * cover them, or the count itself is in doubt.
  */
-export type CopierReview = "copied-by-nobody" | "copied-by-two" | "copied-beyond-credit" | "copied-without-right";
+export type CopierReview = "copied-by-nobody" | "copied-by-two" | "copied-beyond-credit" | "copied-without-right" | "copied-unchecked";
+
+/** Counters by code that the operator has set to 0 on a copier since its last file: all, or those that are lower now. */
+export const codeResets = ["all", "lower"] as const;
+export type CodeReset = (typeof codeResets)[number];

@@ -83,6 +83,8 @@ export type RefusalCode =
   | "copier-closed" // nobody is signed in who may use that function
   | "copier-elsewhere" // `name` is counted by `box`
   | "copier-silent" // `name` does not answer
+  | "copier-codes-lower" // a file has counters below those that were read last
+  | "copier-codes-other" // a file has counters far above them
   | "copier-not-counted" // `name` counted nothing in its trial
   | "orders-off" // the print room takes none
   | "order-state" // it was accepted, printed or canceled since

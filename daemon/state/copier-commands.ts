@@ -7,8 +7,10 @@ import type { SeenVersion } from "./seen-version.ts";
 
 export interface CopierCommandTypes {
   /** Adds or changes a copier. A field that is not given stays as it is; an empty text takes it away. */
-  "set-copier": [{ copier: Pick<Copier, "name"> & Partial<Omit<Copier, "version">> } & SeenVersion, Copier];
+  "set-copier": [{ copier: Pick<Copier, "name"> & Partial<Omit<Copier, "version" | "movedAt">> } & SeenVersion, Copier];
   "remove-copier": [{ copier: CopierName }, { done: true }];
+  /** Gives each user the first of their codes for copiers that is free, unless they have one. `indexes`: hashes of these codes. */
+  "give-copier-codes": [{ people: readonly { readonly user: UserId; readonly indexes: readonly string[] }[] }, { done: true }];
   /**
    * Books pages that a copier counted, once for each `job`. Without a `user` they are charged to nobody and listed, for the reason in
    * `review`.
@@ -28,6 +30,8 @@ export interface CopierCommandTypes {
       /** Activity that the person chose at the terminal. */
       activity?: string;
       review?: CopierReview;
+      /** Faxes that came in: counted for no user, without a price, and not listed. */
+      received?: true;
       /** Time of the last page, ms since 1970, by which rules about hours are judged. Absent: now. */
       madeAt?: number;
     },

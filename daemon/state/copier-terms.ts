@@ -16,11 +16,12 @@ import { limitsFor, quotaAccountOf } from "./quotas.ts";
 import type { StateReader } from "./reader.ts";
 
 /** Queries about copiers. */
-export type CopierQuery = Query<"copiers" | "copier-terms" | "scan-price">;
+type CopierQuery = Query<"copiers" | "copier-code-owner" | "copier-terms" | "scan-price">;
 
-/** Answers which copiers there are, and what a person may do and pays there. */
+/** Answers which copiers there are, who has a code for them, and what a person may do and pays there. */
 export function copierQuestion(query: CopierQuery, state: StateReader): Answer<CopierQuery["name"]> {
   if (query.name === "copiers") return [...state.scan("/q/copier/")];
+  if (query.name === "copier-code-owner") return state.get(keys.copierCode(query.index))?.user;
   return query.name === "copier-terms" ? termsAt(state, query) : scanPrice(state, query);
 }
 

@@ -179,6 +179,8 @@ export const keys = {
   price: (name: PriceName) => `/q/price/${name}` as const,
   terminal: (name: TerminalName) => `/q/terminal/${name}` as const,
   copier: (name: CopierName) => `/q/copier/${name}` as const,
+  /** A code for copiers that a user has, by its hash. It is never given again: copiers keep its counters. */
+  copierCode: (index: string) => `/q/copier-code/${index}` as const,
   readerProfiles: "/q/reader-profiles",
   till: (name: TillName) => `/q/till/${name}` as const,
   tillState: (name: TillName) => `/q/till-state/${name}` as const,
@@ -281,6 +283,7 @@ export interface Records {
   "/q/price/": PriceProfile;
   "/q/terminal/": Terminal;
   "/q/copier/": Copier;
+  "/q/copier-code/": { readonly user: UserId };
   "/q/reader-profiles": ReaderProfiles;
   "/q/till/": Till;
   /** Kept when its till is removed: numbers of receipts go on. */

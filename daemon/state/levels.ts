@@ -163,6 +163,7 @@ const levels: { readonly [N in CommandName]: number } = {
   "remove-terminal": 1,
   "set-copier": 2,
   "remove-copier": 2,
+  "give-copier-codes": 2,
   "book-copies": 2,
   "accept-job": 1,
   "describe-document": 1,

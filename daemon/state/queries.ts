@@ -253,6 +253,8 @@ export interface Questions {
   terminal: [{ terminal: TerminalName }, Terminal | undefined];
   terminals: [object, readonly Terminal[]];
   copiers: [object, readonly Copier[]];
+  /** User who has the code for copiers with this hash. */
+  "copier-code-owner": [{ index: string }, UserId | undefined];
   /** undefined: the copier or the person is gone. */
   "copier-terms": [
     {

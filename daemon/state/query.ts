@@ -27,7 +27,7 @@ import { levelOf } from "./levels.ts";
 import type { Answer, JobFilter, PersonCredit, Query, QueryName } from "./queries.ts";
 import { administers } from "./decide/delegations.ts";
 import { priceRelease } from "./decide/pricing.ts";
-import { type CopierQuery, copierQuestion } from "./copier-terms.ts";
+import { copierQuestion } from "./copier-terms.ts";
 import { type PaymentQuery, paymentQuestion } from "./payments.ts";
 import { limitQuestion, type LimitQuery } from "./limits.ts";
 import type { StateReader } from "./reader.ts";
@@ -78,6 +78,11 @@ function question(query: Query, state: StateReader): Answer<QueryName> {
     case "run":
     case "person-of-source":
       return unitQuestion(query, state);
+    case "copiers":
+    case "copier-code-owner":
+    case "copier-terms":
+    case "scan-price":
+      return copierQuestion(query, state);
     case "user-count":
       return state.get(keys.userCount) ?? 0;
     case "locked-until":
@@ -316,7 +321,6 @@ type PrintingQuery = Query<
   | "prices"
   | "terminal"
   | "terminals"
-  | CopierQuery["name"]
   | "reader-profiles"
   | "scanning"
   | "screen"
@@ -358,10 +362,6 @@ function printingQuestion(query: PrintingQuery, state: StateReader): Answer<Prin
       return state.get(keys.terminal(query.terminal));
     case "terminals":
       return [...state.scan("/q/terminal/")];
-    case "copiers":
-    case "copier-terms":
-    case "scan-price":
-      return copierQuestion(query, state);
     case "reader-profiles":
       return state.get(keys.readerProfiles) ?? {};
     case "scanning":

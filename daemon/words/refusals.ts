@@ -160,6 +160,8 @@ export const refusals: Readonly<Record<RefusalCode, RefusalEntry>> = {
   "copier-closed": entry("copier-closed", "client-error-not-possible", 409),
   "copier-elsewhere": entry("copier-elsewhere", "client-error-not-possible", 409, { more: { named: ["name", "box"] } }),
   "copier-silent": entry("copier-silent", "server-error-temporary-error", 503, { more: { named: ["name"] } }),
+  "copier-codes-lower": entry("copier-codes-lower", "client-error-not-possible", 409),
+  "copier-codes-other": entry("copier-codes-other", "client-error-not-possible", 409),
   "copier-not-counted": entry("copier-not-counted", "client-error-not-possible", 409, { more: { named: ["name"] } }),
   "orders-off": entry("orders-off", "client-error-not-possible", 409),
   "order-state": entry("order-state", "client-error-not-possible", 409),

@@ -20,6 +20,10 @@ export async function benches(): Promise<Figure[]> {
     await box.quoin("price", "set", "default", "--copier", "mono=0.04,color=0.15");
     const body = { address: "127.0.0.1", terminal: "hall", interface: "coin-box", module: module.address } as const;
     await box.client.call("PUT /api/v1/copiers/{copier}", { params: { copier: "library" as never }, body: body as never });
+    const trial = box.client.call("POST /api/v1/copiers/{copier}/trial", { params: { copier: "library" as never }, body: {} });
+    await until("the trial to begin", async () => (module.isOpen() ? true : undefined));
+    module.pulse(3);
+    await trial;
     await box.client.call("POST /api/v1/terminals/{terminal}/card", { params: { terminal: "hall" as never }, body: { number: "C0FFEE" } });
     await until("the copier to open", async () => (module.isOpen() ? true : undefined));
     const page = await ownPage(box, "amelie");

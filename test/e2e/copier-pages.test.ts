@@ -9,6 +9,7 @@ import { browserTestMs as timeout } from "./browser.ts";
 import { consoleAt } from "./console.ts";
 import { hall, person } from "./hall.ts";
 import { screenAt } from "./kiosk-screen.ts";
+import { amelieAt } from "./portal-person.ts";
 
 const skip = needs("chromium-headless-shell");
 const words = (key: Key, values = {}): string => fill("fr", key, values);
@@ -40,20 +41,25 @@ test("a copier is added, tried with three copies and locked; then a card opens i
   const copy = () => screen.page.getByRole("button", { name: words("kiosk.simulation.copier.copy"), exact: true }).click();
   await page.getByRole("button", { name: words("admin.copier.trial.start") }).click();
   await page.getByText(words("admin.copier.trial.now")).waitFor();
-  await until("the copier to open", async () => {
-    await copy();
-    const told = screen.page.getByText(words("refused.copier-closed"));
-    return (await told.count()) === 0 ? true : undefined;
-  });
+  const firstCopy = () =>
+    until("the copier to open", async () => {
+      const [answer] = await Promise.all([screen.page.waitForResponse("**/kiosk/copies"), copy()]);
+      return answer.ok() ? true : undefined;
+    });
+  await firstCopy();
   await copy();
   await copy();
   await page.getByText(words("admin.copier.trial.right")).waitFor();
+  await page.getByText(words("copier.control.counted")).first().waitFor();
+  await page.getByRole("button", { name: words("admin.copier.lock") }).click();
+  await firstCopy();
+  await page.getByText(words("admin.copier.lock.right", { n: 1 })).waitFor();
   await picture("copier-tried");
   await accessible();
   await page.setViewportSize({ width: 390, height: 844 });
   await picture("copier-phone");
   await page.goto(new URL("/admin/copiers", box.ready.http).href);
-  await page.getByText(words("copier.control.counted")).first().waitFor();
+  await page.getByText(words("copier.control.locked"), { exact: true }).first().waitFor();
   await picture("copiers-phone");
   await page.setViewportSize({ width: 1280, height: 800 });
   await picture("copiers");
@@ -77,4 +83,31 @@ test("a copier is added, tried with three copies and locked; then a card opens i
     await small.page.setViewportSize(size);
     await small.shows("1 document à imprimer", `copied-list-${size.width}`);
   }
+
+  // A copier with codes: a file is charged, an older one is an alarm, and the same file is taken once the reset is told.
+  const params = { copier: "canon" as never };
+  await box.client.call("PUT /api/v1/copiers/{copier}", { params, body: { address: "127.0.0.1", interface: "codes", profile: "canon" } });
+  await page.goto(new URL("/admin/copiers?open=canon", box.ready.http).href);
+  await page.request.get(new URL("/api/v1/copiers/canon/codes", box.ready.http).href);
+  const own = await amelieAt(t, box, { size: "phone" });
+  await own.page.goto(new URL("/my/account", box.ready.http).href);
+  const shown = own.page.getByText(words("portal.copier-code.id")).locator("..");
+  const id = ((await shown.textContent()) ?? "").replaceAll(/\D/g, "");
+  await shown.scrollIntoViewIfNeeded();
+  await own.picture("copier-code");
+  const read = (copies: number) =>
+    page.locator("input[type=file]").setInputFiles({
+      ...{ name: "counters.csv", mimeType: "text/csv" },
+      buffer: Buffer.from(`Department ID,Black & White Copies\n${id},${copies}\n`),
+    });
+  await read(5);
+  await page.getByText(words("admin.copier.codes.done", { n: 5 })).waitFor();
+  await read(2);
+  await page.getByText(words("admin.copier.alarm")).first().waitFor();
+  await picture("copier-codes");
+  await page.setViewportSize({ width: 390, height: 844 });
+  await picture("copier-codes-phone");
+  await page.getByLabel(words("admin.copier.codes.reset")).selectOption("all");
+  await read(2);
+  await page.getByText(words("admin.copier.codes.done", { n: 2 })).waitFor();
 });

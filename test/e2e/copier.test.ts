@@ -3,9 +3,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { money } from "../../daemon/domain/money.ts";
 import { startCopier } from "../fakes/copier.ts";
+import { startModule } from "../fakes/io-module.ts";
 import { needs } from "../setup/tools.ts";
 import { endedJobs, hallConfig, until } from "./box-process.ts";
-import { hall, keys, person, says } from "./hall.ts";
+import { again, hall, keys, ownHall, person, says } from "./hall.ts";
 import { ownPage } from "./own-page.ts";
 
 const params = { copier: "library" as never };
@@ -61,4 +62,45 @@ test("three trial copies are compared, seven copies are charged at the copy pric
     90_000,
   );
   assert.equal((await box.quoin("ledger", "verify"))["ok"], true);
+});
+
+test("a box is killed during a visit at a locked copier: pages before and after the kill are charged once, and it is closed again", async (t) => {
+  const module = await startModule();
+  const { box } = await ownHall(t);
+  const isOpen = (wanted: boolean) => until(`the relay to be ${wanted}`, async () => (module.isOpen() === wanted ? true : undefined));
+  const body = { address: "127.0.0.1", terminal: "hall" as never, interface: "coin-box", module: module.address } as const;
+  try {
+    await box.client.call("PUT /api/v1/copiers/{copier}", { params, body });
+    const trial = box.client.call("POST /api/v1/copiers/{copier}/trial", { params, body: {} });
+    await isOpen(true);
+    module.pulse(3);
+    await trial;
+    const lock = box.client.call("POST /api/v1/copiers/{copier}/trial", { params, body: { part: "stopped", made: 10 } });
+    await isOpen(true);
+    module.pulse(1);
+    assert.equal((await lock).control, "locked");
+    await box.client.call("POST /api/v1/terminals/{terminal}/card", { params: { terminal: "hall" as never }, body: { number: "C0FFEE" } });
+    await isOpen(true);
+    module.pulse(4);
+    await says(box, /4 copies/);
+    await box.kill();
+    module.pulse(3);
+
+    const next = await again(t, box.data);
+    await isOpen(false);
+    const rows = await until("seven pages", async () => {
+      const all = await endedJobs(next);
+      return all.reduce((sum, { impressions }) => sum + impressions, 0) >= 7 ? all : undefined;
+    });
+    assert.equal(
+      rows.reduce((sum, { impressions, login }) => sum + (login === "amelie" ? impressions : 0), 0),
+      7,
+    );
+    assert.equal((await person(next)).balance, money(50_000 - 7 * 500));
+    assert.equal((await next.quoin("ledger", "verify"))["ok"], true);
+    await next.kill();
+  } finally {
+    await box.kill();
+    await module.close();
+  }
 });

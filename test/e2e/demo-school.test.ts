@@ -136,7 +136,7 @@ test("a ready school: a year whose books add up, three printers, one jammed, and
   if (!needs("slapd")) assert.deepEqual(await sourcesOf("o.faure"), ["personnel"], "a teacher, from the school's directory");
 });
 
-test("the strip: a card by name, a jam in the middle, mended again, and the pages in the tray", {
+test("the strip: a card by name, a jam in the middle, mended again, the pages in the tray, and a copy", {
   skip: needs("chromium-headless-shell"),
   timeout,
 }, async (t) => {
@@ -170,6 +170,23 @@ test("the strip: a card by name, a jam in the middle, mended again, and the page
   await strip.getByRole("button", { name: /^Page imprimée 1 / }).click();
   await picture("strip-page-1280");
   assert.equal(await paper.count(), 0, "pictures are named by their buttons");
+
+  // The school's copier opens for another card, and its copy is charged.
+  await strip.getByRole("button", { name: "Retour" }).click();
+  await strip.getByRole("button", { name: "Hugo", exact: true }).click();
+  const balance = async (): Promise<number> => (JSON.parse(await it.quoin("user", "show", "hugo")) as { balance: number }).balance;
+  const before = await balance();
+  const copy = strip.getByRole("button", { name: say("fr", "kiosk.simulation.copier.copy"), exact: true });
+  await page.locator("header").getByText("Hugo").waitFor();
+  await until("the copier to open", async () => {
+    const [answer] = await Promise.all([page.waitForResponse("**/kiosk/copies"), copy.click()]);
+    return answer.ok() ? true : undefined;
+  });
+  await page
+    .getByText(/1 copie, /)
+    .first()
+    .waitFor();
+  await until("the charge", async () => ((await balance()) < before ? true : undefined));
 });
 
 test("a guest pays on the simulated page, and gets a code", { skip: needs("chromium-headless-shell"), timeout }, async (t) => {

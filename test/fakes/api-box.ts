@@ -288,6 +288,7 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
       point: () => undefined,
       running: async () => undefined,
       panel: () => undefined,
+      missed: () => [],
       propose: async () => {
         throw new Error("no copier answers");
       },

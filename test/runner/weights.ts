@@ -15,7 +15,7 @@ export const heavyFiles: Readonly<Record<string, number>> = {
   "test/e2e/department-budget.test.ts": 60,
   "test/e2e/payments.test.ts": 60,
   "test/e2e/portal.test.ts": 60,
-  "test/e2e/copier.test.ts": 60,
+  "test/e2e/copier.test.ts": 75,
   "test/e2e/admin-printers.test.ts": 50,
   "test/e2e/same-report.test.ts": 50,
   "test/e2e/demo-school.test.ts": 50,

@@ -7,7 +7,7 @@ import { useAct } from "../shared/act.ts";
 import { ask } from "../shared/api.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
-import { printersAsked, terminalsAsked } from "./asking.ts";
+import { copiersAsked, printersAsked, terminalsAsked } from "./asking.ts";
 import { ToldOrConflict } from "./conflict.tsx";
 import { NameInput } from "./name-input.tsx";
 import { Remove } from "./remove.tsx";
@@ -27,7 +27,9 @@ interface Props {
 }
 
 const ways = ["counters", "coin-box", "codes", "none"] as const;
-type Draft = Record<"address" | "terminal" | "printer" | "profile" | "module", string> & { readonly interface: CopierView["interface"] };
+type Draft = Record<"address" | "terminal" | "printer" | "profile" | "module" | "box", string> & {
+  readonly interface: CopierView["interface"];
+};
 
 const draftOf = ({
   address = "",
@@ -35,11 +37,15 @@ const draftOf = ({
   printer = "",
   profile = "",
   module = "",
+  box = "",
   interface: way = "counters",
 }: Partial<CopierView> = {}): Draft => ({
-  ...{ address, terminal, printer, profile, module },
+  ...{ address, terminal, printer, profile, module, box },
   interface: way,
 });
+
+/** A draft without a box leaves it to the one that saves. */
+const bodyOf = ({ box, ...draft }: Draft) => (box === "" ? draft : { ...draft, box });
 
 const proposalFor = ({ address }: Draft) => ask("POST /api/v1/copiers/proposal", { body: { address } });
 
@@ -52,7 +58,7 @@ export function CopierForm({ copier, profiles, done, anew }: Props) {
   const { mutate, error, isPending } = useAct(
     async (seen: number) => {
       const profile = draft.interface === "counters" && draft.profile === "" ? (await proposalFor(draft)).profile : draft.profile;
-      return ask("PUT /api/v1/copiers/{copier}", { params: { copier: name }, body: { ...draft, profile, version: seen } });
+      return ask("PUT /api/v1/copiers/{copier}", { params: { copier: name }, body: { ...bodyOf(draft), profile, version: seen } });
     },
     () => done(name),
   );
@@ -103,6 +109,10 @@ function Place({ draft, put }: PartProps) {
   const { say, printerName } = useWords();
   const { data: printers = [] } = useQuery(printersAsked);
   const { data: terminals = [] } = useQuery(terminalsAsked);
+  const { data: { boxes = [] } = {} } = useQuery(copiersAsked);
+  const box = draft.box || (boxes.find(({ here }) => here)?.id ?? "");
+  // Its box has left the cluster.
+  const isLost = boxes.length > 0 && !boxes.some(({ id }) => id === box);
   return (
     <>
       <NativeSelect
@@ -132,6 +142,15 @@ function Place({ draft, put }: PartProps) {
         value={draft.terminal}
         onChange={({ currentTarget: { value } }) => put({ terminal: value })}
       />
+      {(boxes.length > 1 || isLost) && (
+        <NativeSelect
+          label={say("admin.copier.box")}
+          description={say("admin.copier.box.hint")}
+          data={[...(isLost ? [{ value: box, label: "—" }] : []), ...boxes.map(({ id, name }) => ({ value: id, label: name }))]}
+          value={box}
+          onChange={({ currentTarget: { value } }) => put({ box: value })}
+        />
+      )}
     </>
   );
 }
@@ -197,7 +216,7 @@ function RemoveCopier({ copier, done }: { readonly copier: CopierView; readonly 
   return (
     <Remove
       act={() => ask("DELETE /api/v1/copiers/{copier}", { params })}
-      back={() => ask("PUT /api/v1/copiers/{copier}", { params, body: { title, price, ...draftOf(copier) } })}
+      back={() => ask("PUT /api/v1/copiers/{copier}", { params, body: { title, price, ...bodyOf(draftOf(copier)) } })}
       sentence={say("admin.copier.removed", { name: copier.name })}
       done={done}
     />

@@ -7,6 +7,7 @@ import { ask } from "../shared/api.ts";
 import { State, ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 
+/** Runs the two trials of a copier, and shows their results and its alarm. */
 export function CopierTrial({ copier }: { readonly copier: CopierView }) {
   const { say } = useWords();
   const params = { copier: copier.name };
@@ -19,12 +20,14 @@ export function CopierTrial({ copier }: { readonly copier: CopierView }) {
       {alarm && <Alert color="red">{say(`admin.copier.alarm.${alarm.why}`)}</Alert>}
       <Text fw={550}>{say("admin.copier.trial")}</Text>
       {!isRight && <Text size="sm">{say("admin.copier.trial.hint")}</Text>}
+      {!isRight && <Text size="sm">{say("admin.copier.uncharged")}</Text>}
       {trial && !count.isPending && (
         <State tone={isRight ? "ready" : "needs"}>
           {isRight ? say("admin.copier.trial.right") : say("admin.copier.trial.wrong", { made: trial.made, counted: trial.counted })}
         </State>
       )}
       {trial?.locked && !lock.isPending && <State tone="ready">{say("admin.copier.lock.right", { n: trial.runsOn ?? 0 })}</State>}
+      {lock.isSuccess && !lock.data.trial?.locked && <State tone="needs">{say("admin.copier.lock.wrong")}</State>}
       <Group gap="xs">
         <Button
           variant={isRight ? "default" : "filled"}

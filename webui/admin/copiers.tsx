@@ -62,6 +62,17 @@ const nameOf = ({ name, title = name }: CopierView): string => title;
 
 const tones = { locked: "ready", "own-codes": "ready", counted: "waiting", none: "unknown" } as const;
 
+/** Trouble goes before what the trial showed. */
+function statusOf({ control, silentSince, alarm }: CopierView) {
+  if (silentSince !== undefined) return { tone: "cutoff", key: "admin.copier.silent" } as const;
+  return alarm
+    ? ({ tone: "needs", key: "admin.copier.alarm" } as const)
+    : ({ tone: tones[control], key: `copier.control.${control}` } as const);
+}
+
+const needsTrial = ({ control, silentSince, interface: way }: CopierView): boolean =>
+  control === "none" && silentSince === undefined && (way === "counters" || way === "coin-box");
+
 function columnsIn({ say }: Words, addressOf: AsideControls["addressOf"]): Column<CopierView>[] {
   return [
     {
@@ -77,20 +88,17 @@ function columnsIn({ say }: Words, addressOf: AsideControls["addressOf"]): Colum
     {
       key: "control",
       head: say("admin.copier.control"),
-      text: ({ control, silentSince }) => (silentSince === undefined ? say(`copier.control.${control}`) : say("admin.copier.silent")),
-      show: ({ control, silentSince, trial, interface: way }) =>
-        silentSince === undefined ? (
-          <Group gap="xs">
-            <State tone={tones[control]}>{say(`copier.control.${control}`)}</State>
-            {trial === undefined && (way === "counters" || way === "coin-box") && (
-              <Text size="sm" c="dimmed">
-                {say("admin.copier.trial.missing")}
-              </Text>
-            )}
-          </Group>
-        ) : (
-          <State tone="cutoff">{say("admin.copier.silent")}</State>
-        ),
+      text: (copier) => say(statusOf(copier).key),
+      show: (copier) => (
+        <Group gap="xs">
+          <State tone={statusOf(copier).tone}>{say(statusOf(copier).key)}</State>
+          {needsTrial(copier) && (
+            <Text size="sm" c="dimmed">
+              {say("admin.copier.trial.missing")}
+            </Text>
+          )}
+        </Group>
+      ),
     },
     { key: "terminal", head: say("admin.copier.terminal"), text: ({ terminal = "" }) => terminal },
   ];

@@ -13,6 +13,7 @@ const terminal = (device: string): Fix => ({
   key: "admin.fix.terminal",
 });
 const boxes = (): Fix => ({ at: "/admin/boxes", key: "admin.fix.boxes" });
+const copier = (name: string): Fix => ({ at: `/admin/copiers?open=${encodeURIComponent(name)}`, key: "admin.fix.copier" });
 const certificate = (): Fix => ({ at: "/admin/certificate", key: "admin.fix.certificate-page" });
 
 const fixes: Readonly<Record<string, (subject: string) => Fix>> = {
@@ -43,6 +44,8 @@ const fixes: Readonly<Record<string, (subject: string) => Fix>> = {
   "mail-server": () => ({ at: "/admin/settings?q=mail.", key: "admin.fix.mail" }),
   "approvals-wait": () => ({ at: "/admin/approvals", key: "admin.fix.approvals" }),
   "coins-unclaimed": () => ({ at: "/admin/cash-desk", key: "admin.fix.coins" }),
+  "copier-alarm": copier,
+  "copier-elsewhere": copier,
   "device-absent": terminal,
   "device-failed": terminal,
   "device-ambiguous": terminal,

@@ -1,19 +1,34 @@
 // Code that a person types at copiers with codes of their own. Shown only where there are such copiers.
-import { Paper, Text } from "@mantine/core";
+import { Group, Paper, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { ask } from "../shared/api.ts";
 import { useWords } from "../shared/words.tsx";
 
+/** Shows the digits that the site's copiers ask for: a code, or an id with its PIN. */
 export function CopierCode() {
   const { say } = useWords();
-  const { data } = useQuery({ queryKey: ["copier-code"], queryFn: () => ask("GET /api/v1/me/copier-code") });
-  if (data?.code === undefined) return null;
+  const { data: { code, department } = {} } = useQuery({ queryKey: ["copier-code"], queryFn: () => ask("GET /api/v1/me/copier-code") });
+  if (code === undefined && department === undefined) return null;
   return (
     <Paper withBorder p="md">
       <Text fw={550}>{say("portal.copier-code")}</Text>
-      <Text fz="xl" className="figures">
-        {data.code.replace(/(\d{4})(?=\d)/, "$1 ")}
-      </Text>
+      {code !== undefined && <Digits digits={code} />}
+      {department && (
+        <Group gap="xl" mt="xs">
+          {(["id", "pin"] as const).map((part) => (
+            <div key={part}>
+              <Text size="sm">{say(`portal.copier-code.${part}`)}</Text>
+              <Digits digits={department[part]} />
+            </div>
+          ))}
+        </Group>
+      )}
     </Paper>
   );
 }
+
+const Digits = ({ digits }: { readonly digits: string }) => (
+  <Text fz="xl" className="figures">
+    {digits.replace(/(\d{4})(?=\d)/, "$1 ")}
+  </Text>
+);

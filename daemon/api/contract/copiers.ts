@@ -1,6 +1,6 @@
 // Routes of copiers beside terminals: set up, tried, and played in the demonstration.
 import { z } from "zod";
-import { copierControls, copierFunctions, copierInterfaces } from "../../domain/copier.ts";
+import { codeResets, copierControls, copierFunctions, copierInterfaces } from "../../domain/copier.ts";
 import { type BoxId, type CopierName, namePattern } from "../../domain/ids.ts";
 import { routes } from "./route.ts";
 import { done, priceName, printerName, terminalName, time, version } from "./shapes.ts";
@@ -60,6 +60,8 @@ export const copierRoutes = routes({
       copiers: z.array(copierView),
       /** Profiles to choose from, by interface. */
       profiles: z.array(z.object({ interface: z.enum(copierInterfaces), name: z.string(), title: z.string() })),
+      /** Boxes that can count a copier; `here`: the one that answers. */
+      boxes: z.array(z.object({ id: z.string(), name: z.string(), here: z.boolean() })),
     }),
   },
   "PUT /api/v1/copiers/{copier}": {
@@ -109,13 +111,29 @@ export const copierRoutes = routes({
     ...operator,
     summary: "Read the counters by code that a copier saved; what is new since the last file is charged",
     params,
+    query: z.strictObject({
+      reset: z
+        .enum(codeResets)
+        .exactOptional()
+        .describe("Counters that were set to 0 since the last file: all, or those that are lower now"),
+    }),
     document: ["application/octet-stream"],
-    answer: z.object({ people: z.int(), pages: z.int(), unknown: z.array(z.string()) }),
+    answer: z.object({
+      people: z.int(),
+      pages: z.int(),
+      unknown: z.array(z.string()),
+      /** True where the file was read before, and others since: nothing is charged. */
+      repeat: z.literal(true).exactOptional(),
+    }),
   },
   "GET /api/v1/me/copier-code": {
     who: "person",
     summary: "The code that I type at copiers with codes of their own; absent where there are none",
-    answer: z.object({ code: z.string().exactOptional() }),
+    answer: z.object({
+      code: z.string().exactOptional(),
+      /** Number and PIN for copiers that ask for both. */
+      department: z.object({ id: z.string(), pin: z.string() }).exactOptional(),
+    }),
   },
   "POST /api/v1/kiosk/copies": {
     who: "kiosk",

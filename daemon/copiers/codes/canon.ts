@@ -1,14 +1,13 @@
 // Canon: department ids, and their page totals as Remote UI saves them.
-import type { CodedPerson, CodeMaker } from "./contract.ts";
+import type { CodeMaker } from "./contract.ts";
 
-const idOf = ({ code }: CodedPerson): string => code.slice(0, 7);
-
+/** Canon's ids and PINs have seven digits at most. */
 export const canonCodes: CodeMaker = {
   name: "canon",
   title: "Canon",
-  // An id has seven digits at most.
-  list: (people) => [["Department ID", "PIN"], ...people.map((person) => [idOf(person), person.code.slice(1)])],
-  keyOf: (person) => idOf(person),
+  asksPin: true,
+  list: (people) => [["Department ID", "PIN"], ...people.map(({ id, pin }) => [id, pin])],
+  keyOf: ({ id }) => id,
   codeHead: /^(department|dept\.?) ?id$/i,
   heads: {
     copy: [/^(black ?& ?white|b ?& ?w|mono).*cop(y|ies)/i, /^cop(y|ies).*(black|b ?& ?w)/i],

@@ -1,8 +1,17 @@
 // Profile of a maker's user codes: the list that its copiers load, and the columns of the counters that they save.
 import type { CounterName } from "../counts.ts";
 
-export interface CodedPerson {
+/** Digits that a user types at copiers. */
+export interface CopierCode {
+  /** Eight digits. */
   readonly code: string;
+  /** Its first seven, which no other user has, and seven of their own: for makers that ask for both. */
+  readonly id: string;
+  readonly pin: string;
+}
+
+/** A user on the list that a copier loads. */
+export interface CodedPerson extends CopierCode {
   readonly login: string;
   readonly name: string;
 }
@@ -11,6 +20,8 @@ export interface CodeMaker {
   /** Name in commands and records. */
   readonly name: string;
   readonly title: string;
+  /** Its panel asks for `id` and `pin`, not for `code`. */
+  readonly asksPin?: true;
   /** Rows of the list, its heads first. */
   readonly list: (people: readonly CodedPerson[]) => readonly (readonly string[])[];
   /** Text in the column of `codeHead` for a person. */

@@ -13,6 +13,7 @@ export const canon: Maker = {
     copies: /^copy ?\(total ?1\)$/i,
     "copy-color": /^copy ?\(full color ?\+ ?single color ?1\)$/i,
     scan: /^scan ?\(total ?1\)$/i,
-    fax: /^(fax|receive print) ?\(total ?1\)$/i,
+    // No counter of faxes that were sent is known.
+    "fax-in": /^received? print ?\(total ?1\)$/i,
   },
 };

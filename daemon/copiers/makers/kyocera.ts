@@ -13,6 +13,8 @@ export const kyocera: Maker = {
     // Single colour and full colour; ECOSYS models count all of it in the first.
     "copy-color": [`${byFunction}.2.1.1.2.2`, `${byFunction}.2.1.1.2.3`],
     scan: [`${enterprises}.1347.46.10.1.1.5.3`],
-    fax: [`${byFunction}.1.1.1.4`],
+    // Pages that were scanned for a fax, and pages of faxes that were printed.
+    fax: [`${byFunction}.3.1.1.4`],
+    "fax-in": [`${byFunction}.1.1.1.4`],
   },
 };

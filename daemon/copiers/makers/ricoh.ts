@@ -12,7 +12,9 @@ export const ricoh: Maker = {
   named: {
     copy: /^counter: ?copy: ?(black & white|b&w)$/i,
     "copy-color": /^counter: ?copy: ?(full color|single\/two-col.*|single color|two-color)$/i,
-    scan: /^counter: ?transmission: ?total$/i,
-    fax: /^counter: ?fax: ?total$/i,
+    // The total of transmissions has the faxes in it, too.
+    scan: /^counter: ?transmission: ?(color|b&w) scan$/i,
+    fax: /^counter: ?transmission: ?fax$/i,
+    "fax-in": /^counter: ?fax[: ] ?total$/i,
   },
 };

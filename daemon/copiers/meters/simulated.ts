@@ -1,7 +1,7 @@
 // A simulated copier, whose panel is played from the demonstration. It obeys as one with an interface for coin boxes does.
 import type { CopierFunction } from "../../domain/copier.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import type { CounterName, Counts } from "../counts.ts";
+import type { Counts } from "../counts.ts";
 import type { CopierMeter } from "./contract.ts";
 
 export interface CopierPanel {
@@ -11,7 +11,7 @@ export interface CopierPanel {
 
 /** `before`: its counters when the box stopped. */
 export function simulatedMeter(before: Counts = {}): CopierMeter & CopierPanel {
-  const counts: Record<CounterName, number> = { copy: 1_000, "copy-color": 200, scan: 50, fax: 10, ...before };
+  const counts: Record<CopierFunction, number> = { copy: 1_000, "copy-color": 200, scan: 50, fax: 10, ...before };
   let opened: ReadonlySet<CopierFunction> = new Set();
   return {
     ...{ lateMs: 500, lookMs: 250 },

@@ -70,5 +70,5 @@ function countsOf(found: ReadonlyMap<MakerCounter, number>): Counts {
   const color = found.get("copy-color");
   const copies = found.get("copies");
   const mono = found.get("copy") ?? (copies === undefined ? undefined : Math.max(0, copies - (color ?? 0)));
-  return defined({ copy: mono, "copy-color": color, scan: found.get("scan"), fax: found.get("fax") });
+  return defined({ copy: mono, "copy-color": color, scan: found.get("scan"), fax: found.get("fax"), "fax-in": found.get("fax-in") });
 }

@@ -150,6 +150,7 @@ export const needs: { readonly [N in CommandName]: Need } = {
   "remove-terminal": "administrator",
   "set-copier": "administrator",
   "remove-copier": "administrator",
+  "give-copier-codes": "administrator",
   // A box sees what its copiers count, as it sees what its printers print.
   "book-copies": "nothing",
   "set-reader-profile": "administrator",

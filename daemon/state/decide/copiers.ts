@@ -12,6 +12,7 @@ import { isStale, nextVersion } from "./versions.ts";
 
 const unknown = (kind: string, name: string): Refusal => refuse("no-such-thing", { kind, name });
 
+/** Adds or changes a copier. A new one is counted by the box that saves it, unless another is named. */
 export function setCopier(command: Command<"set-copier">, view: View, { box }: Stamp): Copier | Refusal {
   const { name } = command.copier;
   if (!isName(name)) return refuse("bad-input", { field: "copier", detail: "name" });
@@ -27,7 +28,8 @@ export function setCopier(command: Command<"set-copier">, view: View, { box }: S
   if (price !== undefined && !view.get(keys.price(price))) return unknown("price", price);
   // Trial copies say nothing of another machine, or of another way to count.
   const isSame = (["address", "interface", "profile", "module"] as const).every((field) => before?.[field] === copier[field]);
-  const saved = { ...copier, ...defined({ trial: command.copier.trial ?? (isSame ? trial : undefined) }) };
+  const movedAt = before && before.box !== copier.box ? view.at : undefined;
+  const saved = { ...copier, ...defined({ movedAt, trial: command.copier.trial ?? (isSame ? trial : undefined) }) };
   view.put(keys.copier(name), saved);
   view.put(keys.config, (view.get(keys.config) ?? 0) + 1);
   audit(view, command, "copier set", name, saved.interface);
@@ -39,5 +41,14 @@ export function removeCopier(command: Command<"remove-copier">, view: View): { d
   view.delete(keys.copier(command.copier));
   view.put(keys.config, (view.get(keys.config) ?? 0) + 1);
   audit(view, command, "copier removed", command.copier);
+  return { done: true };
+}
+
+/** Gives each user the first of their codes that no other user has. */
+export function giveCopierCodes({ people }: Command<"give-copier-codes">, view: View): { done: true } {
+  for (const { user, indexes } of people) {
+    const key = indexes.map(keys.copierCode).find((each) => (view.get(each)?.user ?? user) === user);
+    if (key !== undefined && !view.get(key)) view.put(key, { user });
+  }
   return { done: true };
 }

@@ -47,9 +47,7 @@ export function bookCopies(command: Command<"book-copies">, view: View, _stamp: 
   if (user && command.activity !== undefined && activity === command.activity && user.lastActivity !== activity && hasChoice(user))
     view.put(keys.user(user.id), { ...user, lastActivity: activity });
   const { quote, charged } = user ? charge(view, { command, user, activity, own, whole }) : { quote: whole, charged: zero };
-  const review =
-    command.review ??
-    (user ? reviewOf(view, copier, user, { command, quote, whole, isRuledOut: isRuledOut(verdict, sides) }) : "copied-by-nobody");
+  const review = command.review ?? reviewOf(view, copier, user, { command, quote, whole, isRuledOut: isRuledOut(verdict, sides) });
   const color = sides.reduce((sum, each) => sum + (each.color ? each.count : 0), 0);
   view.append(endOf(job), {
     kind: "job",
@@ -59,7 +57,7 @@ export function bookCopies(command: Command<"book-copies">, view: View, _stamp: 
     ...(user ? { user: user.id, login: user.login } : {}),
     ...{ named: "", strength: user ? ("proven" as const) : ("none" as const), title: command.title, ended: "completed" as const },
     ...{ impressions: count, impressionsColor: color, sheets: whole.sheets, charged, verified: true, reservation: copyingOf(job) },
-    ...(charged < whole.total ? { price: whole.total } : {}),
+    ...defined({ price: charged < whole.total && !command.received ? whole.total : undefined }),
     ...defined({ activity, review }),
     report: reportOf(user, sides),
   });
@@ -152,9 +150,10 @@ interface CopyReview {
 function reviewOf(
   view: View,
   copier: Copier,
-  user: User,
-  { command: { service, sides, isInternetFax }, quote, whole, isRuledOut }: CopyReview,
+  user: User | undefined,
+  { command: { service, sides, received, isInternetFax }, quote, whole, isRuledOut }: CopyReview,
 ): CopierReview | undefined {
+  if (!user) return received ? undefined : "copied-by-nobody";
   const hasColor = service === "copy" && sides.some(({ color, count }) => color && count > 0);
   const isAllowed = service === "scan" ? mayScan(view, copier, user) : mayUse(view, copier, user, isInternetFax ? "ifax" : service);
   if (isRuledOut || !isAllowed || (hasColor && !mayUse(view, copier, user, "copy-color"))) return "copied-without-right";

@@ -41,10 +41,15 @@ const isForCopies = ({ when, action }: Rule): boolean =>
   (Object.keys(judged) as (keyof RuleCondition)[]).every((condition) => judged[condition] || when[condition] === undefined) &&
   (action.do === "refuse" || action.do === "black" || action.do === "activity");
 
+/** Says whether a rule needs the time or the size of a visit. A copier with codes of its own tells neither: its files hold sums. */
+const needsVisit = ({ when }: Rule): boolean =>
+  (["hours", "pagesOver", "colorPagesOver", "costOver"] as const).some((condition) => when[condition] !== undefined);
+
+/** Judges copies by the rules and by the hours of the printer that is the same machine. */
 export function judgeCopies(view: Pick<View, "get">, { copier, user, own, sides, at }: CopyCheck): CopyVerdict {
   const isOpen = isOpenAt(view, copier, at);
   const book = view.get(keys.rules);
-  const rules = book?.rules.filter(isForCopies) ?? [];
+  const rules = book?.rules.filter((rule) => isForCopies(rule) && !(copier.interface === "codes" && needsVisit(rule))) ?? [];
   if (!book || rules.length === 0) return { allowed: isOpen, allowsColor: isOpen };
   const quote = quoteCopies("copy", sides, own);
   const copied = {
@@ -58,8 +63,8 @@ export function judgeCopies(view: Pick<View, "get">, { copier, user, own, sides,
   return { allowed, allowsColor: allowed && ticket.color !== "monochrome", ...defined({ activity }) };
 }
 
-/** Says whether the printer that is the same machine may be used at this time. */
-export function isOpenAt(view: Pick<View, "get">, { printer }: Copier, at: number): boolean {
-  const open = printer === undefined ? undefined : view.get(keys.printer(printer))?.open;
+/** Says whether the printer that is the same machine may be used at this time. Hours do not reach a copier with codes of its own. */
+export function isOpenAt(view: Pick<View, "get">, { printer, interface: way }: Copier, at: number): boolean {
+  const open = printer === undefined || way === "codes" ? undefined : view.get(keys.printer(printer))?.open;
   return !open || open.hours.length === 0 || open.hours.some((hours) => isWithin(hours, localTime(at, open.zone)));
 }

@@ -100,6 +100,7 @@ const needed: { readonly [N in CommandName]?: Permission | "none" } = {
   "remove-terminal": "queues.change",
   "set-copier": "queues.change",
   "remove-copier": "queues.change",
+  "give-copier-codes": "cards.change",
   "set-reader-profile": "queues.change",
   "count-prints": "prints.count",
   "add-screen": "queues.change",

@@ -1,14 +1,14 @@
 // Tests user codes: the list that a copier loads, and its counters by code out of the files that three makers' pages save.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { afterCodes } from "../../../daemon/copiers/attribution.ts";
 import { countersIn } from "../../../daemon/copiers/codes/counters.ts";
-import { copierCode } from "../../../daemon/copiers/codes/people.ts";
+import { afterCodes } from "../../../daemon/copiers/codes/readings.ts";
 import { codeMakerNamed, codeMakers } from "../../../daemon/copiers/codes/registry.ts";
 import type { CopierRecord } from "../../../daemon/copiers/record.ts";
+import type { CodeReset } from "../../../daemon/domain/copier.ts";
 import type { UserId } from "../../../daemon/domain/ids.ts";
 
-const amelie = { login: "amelie", name: "Amélie Martin", code: "41234567" };
+const amelie = { login: "amelie", name: "Amélie Martin", code: "41234567", id: "4123456", pin: "7000001" };
 
 /** Files as each page saves them, with lines about the machine before the heads. */
 const files: Readonly<Record<string, readonly (readonly string[])[]>> = {
@@ -59,37 +59,33 @@ test("a file without codes is none", () => {
   );
 });
 
-test("what is new since the last file is charged once, and a counter that was set back begins anew", () => {
-  const user = "u1" as UserId;
-  const pagesOf = ({ unbooked }: CopierRecord) => unbooked.map(({ service, mono, color }) => [service, mono, color]);
-  const read = (record: CopierRecord, copy: number) => afterCodes({ ...record, unbooked: [] }, new Map([[user, { copy }]]), 1);
-  const stranger = read({ visits: [], unbooked: [] }, 500);
-  assert.deepEqual(pagesOf(stranger), [], "counted before anybody knew them");
-  const listed = read({ visits: [], unbooked: [], codes: { [user]: {} } }, 12);
-  assert.deepEqual(pagesOf(listed), [["copy", 12, 0]]);
-  assert.deepEqual(pagesOf(read(listed, 12)), [], "the same file");
-  assert.deepEqual(pagesOf(read(listed, 15)), [["copy", 3, 0]]);
-  assert.deepEqual(pagesOf(read(listed, 4)), [["copy", 4, 0]], "set back after the last file");
-});
-
-test("an older file that comes once more charges nobody again", () => {
+/** Reads files one after the other, each with the copies of two users, and answers what came of each. */
+function outcomes(listed: boolean, ...readings: readonly (readonly [number, number, CodeReset?])[]): readonly unknown[] {
   const users = ["u1", "u2"] as UserId[];
-  const read = (record: CopierRecord, counts: readonly number[]) =>
-    afterCodes({ ...record, unbooked: [] }, new Map(users.map((user, i) => [user, { copy: counts[i] ?? 0 }])), 1);
-  const october = read({ visits: [], unbooked: [], codes: { u1: {}, u2: {} } as NonNullable<CopierRecord["codes"]> }, [100, 40]);
-  const november = read(october, [130, 45]);
-  const again = read(november, [100, 40]);
-  assert.deepEqual(again.unbooked, []);
-  assert.deepEqual(
-    read(again, [131, 45]).unbooked.map(({ user, mono }) => [user, mono]),
-    [["u1", 1]],
-  );
+  let record: CopierRecord = { visits: [], unbooked: [], codes: Object.fromEntries(listed ? users.map((user) => [user, {}]) : []) };
+  return readings.map(([first, second, reset]) => {
+    const rows = users.map((user, i) => ({ code: user, user, counts: { copy: i === 0 ? first : second } }));
+    const read = afterCodes({ ...record, unbooked: [] }, { rows, ...(reset ? { reset } : {}) }, 1);
+    record = read.record;
+    const pages = record.unbooked.reduce((sum, { mono }) => sum + mono, 0);
+    assert.equal(pages, typeof read.outcome === "number" ? read.outcome : 0);
+    return read.outcome;
+  });
+}
+
+test("what is new since the last file is charged once; users who were on no list begin with their first file", () => {
+  assert.deepEqual(outcomes(true, [12, 1], [12, 1], [15, 1]), [13, 0, 3]);
+  assert.deepEqual(outcomes(false, [500, 20], [501, 20]), [0, 1]);
 });
 
-test("a code has eight digits, is the person's own, and the same on each box", () => {
-  const secrets = { mac: (text: string) => `pepper ${text}` };
-  const codes = ["u1", "u2", "u3"].map((id) => copierCode(secrets, id as UserId));
-  assert.ok(codes.every((code) => /^[1-9]\d{7}$/.test(code)));
-  assert.equal(new Set(codes).size, 3);
-  assert.equal(copierCode(secrets, "u1" as UserId), codes[0]);
+test("an older file charges no user again, whether it was read before or not", () => {
+  assert.deepEqual(outcomes(true, [100, 40], [130, 45], [100, 40], [131, 45]), [140, 35, "repeat", 1]);
+  assert.deepEqual(outcomes(true, [130, 45], [100, 45], [131, 45]), [175, "backwards", 1]);
+  assert.deepEqual(outcomes(true, [130, 45], [140, 900_000], [140, 45]), [175, "other", 10]);
+});
+
+test("counters that the operator has reset count from 0, once", () => {
+  assert.deepEqual(outcomes(true, [130, 5], [4, 20, "all"], [4, 20, "all"], [130, 5, "all"]), [135, 24, 0, "repeat"]);
+  assert.deepEqual(outcomes(true, [130, 5], [4, 20, "lower"], [6, 20]), [135, 19, 2]);
+  assert.deepEqual(outcomes(true, [0, 0], [9, 9], [0, 0, "all"], [3, 0]), [0, 18, 0, 3]);
 });

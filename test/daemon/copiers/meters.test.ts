@@ -16,8 +16,25 @@ import { needs } from "../../setup/tools.ts";
 
 const signal = AbortSignal.timeout(60_000);
 
+const copies = { service: "copy", mono: 5, color: 2 };
+const scans = { service: "scan", mono: 4, color: 0 };
+const sent = { service: "fax", mono: 3, color: 0 };
+const received = { service: "fax", mono: 6, color: 0, received: true };
+/** The same pages as each maker's counters tell them. The last three count all sides on paper as one. */
+const told: Readonly<Record<keyof typeof layouts, readonly object[]>> = {
+  kyocera: [copies, scans, sent, received],
+  ricoh: [copies, scans, sent, received],
+  canon: [copies, scans, received],
+  "konica-minolta": [copies, scans],
+  hp: [{ service: "copy", mono: 21, color: 2 }],
+  xerox: [{ service: "copy", mono: 21, color: 2 }],
+  standard: [{ service: "copy", mono: 23, color: 0 }],
+};
+
 for (const maker of Object.keys(layouts) as (keyof typeof layouts)[])
-  test(`${maker}: its machine is recognised, and copies are told from prints, by colour`, { skip: needs("snmpd") }, async (t) => {
+  test(`${maker}: its machine is recognised, and its functions are told apart as far as it counts them`, {
+    skip: needs("snmpd"),
+  }, async (t) => {
     const copier = await startCopier(maker);
     t.after(() => copier.close());
     const deps = { clock: systemClock, random: systemRandom, access: { community: "public", port: copier.port } };
@@ -25,12 +42,9 @@ for (const maker of Object.keys(layouts) as (keyof typeof layouts)[])
     assert.equal(proposed.name, maker);
     const meter = snmpMeter("127.0.0.1", proposed, deps);
     const before = await meter.read(signal);
-    await copier.press({ copy: 5, "copy-color": 2, scan: 4 });
+    await copier.press({ copy: 5, "copy-color": 2, scan: 4, fax: 3, "fax-in": 6, print: 10 });
     const after = await meter.read(signal);
-    assert.deepEqual(madeBetween(before, after), [
-      { service: "copy", mono: 5, color: 2 },
-      { service: "scan", mono: 4, color: 0 },
-    ]);
+    assert.deepEqual(madeBetween(before, after), told[maker]);
     await copier.set({ copy: 3 });
     assert.equal(madeBetween(after, await meter.read(signal)), "backwards");
   });

@@ -65,7 +65,14 @@ test("pages that are being booked while somebody changes the copier are booked o
   const data = await mkdtemp(join(tmpdir(), "quoin-copiers-"));
   const clock = new ManualClock();
   const name = "library" as CopierName;
-  let copier: Copier = { name, address: "simulated:1", interface: "coin-box", terminal: "hall" as TerminalName, box };
+  let copier: Copier = {
+    name,
+    address: "simulated:1",
+    interface: "coin-box",
+    terminal: "hall" as TerminalName,
+    box,
+    trial: { at: 0, made: 3, counted: 3 },
+  };
   let changed = (): void => undefined;
   const booked = new Map<string, number>();
   const number = Promise.withResolvers<number>();

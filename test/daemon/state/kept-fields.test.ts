@@ -332,6 +332,7 @@ const asked: { readonly [N in CommandName]: (world: World, n: number) => Omit<Co
   "set-reader-profile": (_, n) => ({ by, profile: "office", form: { digits: n } }),
   "set-copier": (_, n) => ({ by, copier: { name: copier, address: "192.0.2.30", title: `${n}` } }),
   "remove-copier": () => ({ by, copier }),
+  "give-copier-codes": (_, n) => ({ by, people: [{ user: amelie, indexes: [`i${n % 3}`] }] }),
   "book-copies": (world, n) => ({
     by: byBox,
     ...{ copier, job: `c${world.revision}` as JobId, number: n, service: n % 2 ? "copy" : "scan", title: "Copies", user: amelie },

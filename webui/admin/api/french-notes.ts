@@ -13,6 +13,8 @@ export const frenchNotes: Readonly<Record<string, string>> = {
     "dernier moment de ceux qui ne sont pas dans la liste, en ms depuis 1970 ; absent : personne ne part",
   "Credit for each person of the list, in ten-thousandths; with `until`":
     "crédit de chaque personne de la liste, en dix-millièmes ; avec `until`",
+  "Counters that were set to 0 since the last file: all, or those that are lower now":
+    "compteurs remis à zéro depuis le dernier fichier : tous, ou ceux qui ont reculé",
   "Last day of that credit": "dernier jour de ce crédit",
   "Pages for each person of the group; with `span`": "pages de chaque personne du groupe ; avec `span`",
   "People who are given credit": "personnes qui reçoivent un crédit",
