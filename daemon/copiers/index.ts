@@ -44,6 +44,15 @@ interface RunningCopier {
   readonly module?: IoModule;
 }
 
+/** A user who is signed in at a terminal, with their visit at each copier beside it. */
+interface TerminalVisit {
+  readonly terminal: TerminalName;
+  readonly visitor: CopierVisitor;
+  readonly handles: Map<CopierName, CopierVisitHandle>;
+  activity?: string;
+}
+
+/** The copiers that this box counts. */
 export class Copiers {
   readonly #parts: CopiersParts;
   readonly #running = new Map<CopierName, RunningCopier>();
@@ -53,6 +62,8 @@ export class Copiers {
   readonly #printing = new Map<JobId, PrinterName>();
   /** Copiers of other boxes, beside whose terminals a user signed in at this one. */
   readonly #missed = new Set<CopierName>();
+  /** Visits go on at a copier that is set up anew. */
+  readonly #visits = new Set<TerminalVisit>();
   #isClosed = false;
   readonly #unfollow: () => void;
 
@@ -68,12 +79,21 @@ export class Copiers {
   /** Opens the copier beside a terminal for who signed in there. undefined: there is none that this box counts. */
   visit(terminal: TerminalName, visitor: CopierVisitor): CopierVisitHandle | undefined {
     for (const copier of this.#elsewhere()) if (copier.terminal === terminal) this.#missed.add(copier.name);
-    const beside = this.#beside(terminal);
-    if (beside.length === 0) return undefined;
-    const visits = beside.map(({ point }) => point.visit(visitor));
+    const { accounting, box } = this.#parts;
+    const isCounted = accounting.ask({ name: "copiers" }).some((copier) => copier.box === box && isOpenedAt(copier, terminal));
+    if (!isCounted) return undefined;
+    const visit: TerminalVisit = { terminal, visitor, handles: new Map() };
+    this.#visits.add(visit);
+    for (const running of this.#running.values()) open(running, visit);
     return {
-      copyFor: (activity) => visits.forEach((visit) => void visit.copyFor(activity)),
-      end: () => visits.forEach((visit) => void visit.end()),
+      copyFor: (activity) => {
+        visit.activity = activity;
+        for (const handle of visit.handles.values()) handle.copyFor(activity);
+      },
+      end: () => {
+        this.#visits.delete(visit);
+        for (const handle of visit.handles.values()) handle.end();
+      },
     };
   }
 
@@ -106,7 +126,7 @@ export class Copiers {
   }
 
   #beside(terminal: TerminalName): readonly RunningCopier[] {
-    return [...this.#running.values()].filter(({ copier }) => copier.terminal === terminal && copier.interface !== "codes");
+    return [...this.#running.values()].filter(({ copier }) => isOpenedAt(copier, terminal));
   }
 
   /** undefined: this box does not count it. */
@@ -147,6 +167,7 @@ export class Copiers {
     for (const [name, running] of this.#running) {
       if (JSON.stringify(wanted.get(name)) === running.set) continue;
       this.#running.delete(name);
+      for (const { handles } of this.#visits) handles.delete(name);
       this.#stopping.set(name, this.#end(name, running, wanted.has(name)));
     }
     for (const copier of wanted.values()) if (!this.#running.has(copier.name) && !this.#stopping.has(copier.name)) this.#start(copier);
@@ -170,7 +191,9 @@ export class Copiers {
       by: { kind: "box", name: box },
       isPrinting: () => accounting.ask({ name: "reservations" }).some(({ printer }) => isSameMachine(accounting, copier, printer)),
     });
-    this.#running.set(copier.name, { set: JSON.stringify(copier), copier, point, ...devices });
+    const running = { set: JSON.stringify(copier), copier, point, ...devices };
+    this.#running.set(copier.name, running);
+    for (const visit of this.#visits) open(running, visit);
   }
 
   #meterOf(copier: Copier, file: CopierFile): { readonly meter: CopierMeter } & Pick<RunningCopier, "panel" | "module"> {
@@ -185,6 +208,16 @@ export class Copiers {
     const module = openIoModule(copier.module ?? copier.address, (port) => guard.at(port));
     return { meter: coinBoxMeter(module, copier.profile), module };
   }
+}
+
+const isOpenedAt = (copier: Copier, terminal: TerminalName): boolean =>
+  copier.terminal === terminal && (copier.interface === "counters" || copier.interface === "coin-box");
+
+function open({ copier, point }: RunningCopier, { terminal, visitor, handles, activity }: TerminalVisit): void {
+  if (!isOpenedAt(copier, terminal)) return;
+  const handle = point.visit(visitor);
+  handles.set(copier.name, handle);
+  if (activity !== undefined) handle.copyFor(activity);
 }
 
 async function stop({ point, module }: RunningCopier): Promise<void> {

@@ -152,3 +152,11 @@ test("a sign-in beside a copier that another box counts is a finding, until the 
   assert.equal(copiers.panel(terminal)?.press("copy", 1), undefined);
   assert.doesNotMatch(await findingsOf(place), /copier-elsewhere/);
 });
+
+test("a card that comes while the copier is being saved opens it", async (t) => {
+  const { it, by, copiers, signIn, booked } = await servedCopier(t, locked);
+  await it.box.deps.accounting.propose({ name: "set-copier", by, copier: { name: library, title: "Library" } });
+  await signIn();
+  assert.equal(copiers.panel(terminal)?.press("copy", 2), undefined);
+  assert.deepEqual(await booked(1), [["copy", 2, "ann", 1_000, undefined]]);
+});
