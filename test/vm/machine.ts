@@ -214,6 +214,11 @@ export class Machine {
     return readFile(file);
   }
 
+  /** Writes every frame on its network cable into a file from now on, as pcap. */
+  async recordCable(file: string): Promise<void> {
+    await this.#monitor.ask("object-add", { "qom-type": "filter-dump", id: "cable", netdev: "net", file });
+  }
+
   async plugStick(label: string): Promise<void> {
     await this.#monitor.ask("device_add", { driver: "usb-storage", id: "stick-in", drive: label, bus: "xhci.0" });
   }

@@ -2,6 +2,7 @@
 // claims it, shows a card, prints, drops a coin in, updates it well and badly, and pulls its cable while people print. `--guide`
 // follows the manual's quick guide instead, step by step with its times. `--keep` leaves the machine's folder, and
 // `--kept FOLDER --steps card,coin` tries single steps on the machine in it. `--key stick` and `--key disk` try a computer without a TPM.
+// The step `vlan` waits for the way back, and runs only where `--steps` names it.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdir, mkdtemp, rm } from "node:fs/promises";
@@ -25,6 +26,7 @@ import {
   comeBack,
   furnish,
   insertCoin,
+  loseInVlan,
   meet,
   printWithCard,
   sendWord,
@@ -115,10 +117,11 @@ const usualSteps: Steps = {
   cuts: (on: Site) => cutPower(on, Number(values.cuts)),
   disk: (on: Site) => moveDisk(on, Number(values.cuts)),
   network: setNetwork,
+  vlan: loseInVlan,
 };
 
 const steps: Steps = keyPlace === undefined ? usualSteps : { ...usualSteps, disk: (on) => withoutTpm(on, keyPlace) };
-const usualNames = keyPlace === undefined ? Object.keys(steps) : ["first", "claim", "furnish", "disk"];
+const usualNames = keyPlace === undefined ? Object.keys(steps).filter((name) => name !== "vlan") : ["first", "claim", "furnish", "disk"];
 
 async function useBox(): Promise<void> {
   if (values.kept !== undefined) await comeBack(site);

@@ -218,3 +218,16 @@ export async function setNetwork({ box, say }: Site): Promise<void> {
   await patiently("the box at its fixed address", confirmed);
   say("a fixed address, confirmed from there");
 }
+
+/** Puts the box into a VLAN that the switch does not have: its frames are tagged, and without a confirmation it comes back. */
+export async function loseInVlan({ machine, box, folder, say }: Site): Promise<void> {
+  const file = join(folder, "cable.pcap");
+  await machine.recordCable(file);
+  const fixed = { address: "10.0.42.15", prefix: 24, gateway: "10.0.42.1" };
+  await box.ask("PUT /api/v1/network", { fixed, vlan: 42, nameServers: [], timeServers: [] });
+  // QEMU's address for the network card as the sender, then the tag of 802.1Q.
+  const tagged = Buffer.from("5254001234568100002a", "hex");
+  await patiently("a tagged frame", async () => ((await readFile(file)).includes(tagged) ? true : undefined));
+  await box.answers(patienceMs);
+  say("a VLAN tags its frames, and the former address comes back where no browser confirms the new one");
+}
