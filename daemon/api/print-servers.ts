@@ -1,6 +1,7 @@
 // Reads lists and logs of other print servers.
 import { createHash } from "node:crypto";
 import { type CountedPrint, mostCountedAtOnce, oldestCountedMs } from "../domain/counted-print.ts";
+import { defined } from "../domain/defined.ts";
 import type { JobId, PrinterName } from "../domain/ids.ts";
 import type { Actor } from "../domain/ledger.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
@@ -39,11 +40,11 @@ export const printServerHandlers: Handlers<typeof printServerRoutes> = {
         return {
           ...queue,
           suggested,
-          ...(added === undefined ? {} : { added }),
+          ...defined({ added }),
           ...(why === undefined ? {} : { sentence: say(language, `windows-server.why.${why}`) }),
         };
       }),
-      ...(lpdPort === undefined ? {} : { lpdPort }),
+      ...defined({ lpdPort }),
     };
   },
 

@@ -219,7 +219,7 @@ async function listed({ language }: Context, { cups, directory, drivers, record 
       const why: KeepReason | undefined =
         device === undefined ? "unsaved" : "why" in address ? address.why : writes === "unknown" ? "driver" : undefined;
       const about = { writes, isEstimated: isEstimated(writes), redirected: isRedirected(queue) };
-      return { ...queue, ...about, ...(why === undefined ? {} : { why }) };
+      return { ...queue, ...about, ...defined({ why }) };
     }),
   );
   const result = (queue: (typeof queues)[number]): string => {

@@ -217,10 +217,10 @@ const profileOf = (context: Context, args: ProfileOptions) => ({
     site: args.site,
     homeFolder: args["home-folder"],
     asksActivity: args["asks-activity"],
+    groups: args.groups === undefined ? undefined : listed(args.groups),
+    activities: args.activities === undefined ? undefined : listed(args.activities),
+    endsAt: args.until === undefined ? undefined : args.until === "" ? 0 : untilOf(context, args.until),
   }),
-  ...defined({ groups: args.groups === undefined ? undefined : listed(args.groups) }),
-  ...defined({ activities: args.activities === undefined ? undefined : listed(args.activities) }),
-  ...defined({ endsAt: args.until === undefined ? undefined : args.until === "" ? 0 : untilOf(context, args.until) }),
 });
 
 interface TypedRoles {

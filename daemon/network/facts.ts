@@ -1,6 +1,7 @@
 // Reads the state of this machine's network, from files that every Linux has; changes nothing.
 import { readFile, readdir } from "node:fs/promises";
 import { hostname, networkInterfaces } from "node:os";
+import { defined } from "../domain/defined.ts";
 
 export interface NetworkFacts {
   readonly name: string;
@@ -30,7 +31,7 @@ export async function networkFacts(): Promise<NetworkFacts> {
   return {
     name: hostname(),
     interfaces: interfacesOf(networkInterfaces()),
-    ...(gateway === undefined ? {} : { gateway }),
+    ...defined({ gateway }),
     nameServers: resolved.length > 0 ? resolved : nameServersIn(await text("/etc/resolv.conf")),
     timeServers: unique((await Promise.all([...times, ...more].map(text))).flatMap(timeServersIn)),
   };

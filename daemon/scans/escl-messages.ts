@@ -1,5 +1,6 @@
 // Messages of eSCL (Mopria Alliance, eSCL Technical Specification): what a scanner can, what it does now, and the order for a scan.
 import { XMLParser } from "fast-xml-parser";
+import { defined } from "../domain/defined.ts";
 
 export type ScanColor = "color" | "grey";
 
@@ -97,7 +98,7 @@ export function readStatus(text: string): ScannerStatus | undefined {
   return {
     isBusy: textAt(status, "State") === "Processing",
     isJammed: /Jam|Mispick|HatchOpen|MultipickDetected/.test(feeder ?? ""),
-    ...(isLoaded === undefined ? {} : { isLoaded }),
+    ...defined({ isLoaded }),
   };
 }
 

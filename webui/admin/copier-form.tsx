@@ -5,6 +5,7 @@ import { useState } from "react";
 import type { CopierView } from "../../daemon/api/contract/copiers.ts";
 import { useAct } from "../shared/act.ts";
 import { ask } from "../shared/api.ts";
+import { defined } from "../shared/defined.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { copiersAsked, printersAsked, terminalsAsked } from "./asking.ts";
@@ -126,7 +127,7 @@ function Place({ draft, put }: PartProps) {
         onChange={({ currentTarget: { value } }) => {
           const host = hostOf(printers.find(({ name }) => name === value)?.uri ?? "");
           const beside = terminals.find((terminal) => terminal.printers.includes(value))?.name;
-          put({ printer: value, ...(host === "" ? {} : { address: host }), ...(beside === undefined ? {} : { terminal: beside }) });
+          put({ printer: value, ...(host === "" ? {} : { address: host }), ...defined({ terminal: beside }) });
         }}
       />
       <TextInput

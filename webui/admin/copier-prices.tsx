@@ -3,6 +3,7 @@ import { Fieldset, SimpleGrid, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { PriceView } from "../../daemon/api/contract/printing.ts";
+import { defined } from "../shared/defined.ts";
 import { MoneyInput } from "../shared/money-input.tsx";
 import { useWords } from "../shared/words.tsx";
 import { copiersAsked } from "./asking.ts";
@@ -34,7 +35,7 @@ export function CopierPrices({ first, change }: { readonly first: Prices; readon
             <MoneyInput
               key={name}
               label={say(`admin.price.copier.${name}`)}
-              {...(before === undefined ? {} : { first: before })}
+              {...defined({ first: before })}
               onAmount={(amount) => put(name, amount)}
             />
           );

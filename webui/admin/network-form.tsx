@@ -5,6 +5,7 @@ import { useState } from "react";
 import type { NetworkView } from "../../daemon/api/contract/network.ts";
 import { useAct } from "../shared/act.ts";
 import { ask } from "../shared/api.ts";
+import { defined } from "../shared/defined.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 
@@ -14,7 +15,7 @@ const listOf = (typed: string): string[] => typed.split(/[\s,;]+/).filter((each)
 const text = (label: string, value: string, set: (value: string) => void, description?: string) => (
   <TextInput
     label={label}
-    {...(description === undefined ? {} : { description })}
+    {...defined({ description })}
     value={value}
     onChange={(event) => set(event.currentTarget.value)}
     maxLength={255}

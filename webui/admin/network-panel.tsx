@@ -7,6 +7,7 @@ import { type ReactNode, useState } from "react";
 import type { NetworkView } from "../../daemon/api/contract/network.ts";
 import { useAct } from "../shared/act.ts";
 import { ask } from "../shared/api.ts";
+import { defined } from "../shared/defined.ts";
 import { State, ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { networkAsked } from "./asking.ts";
@@ -155,7 +156,7 @@ function Trial({ kind, label, first, hint }: TrialProps) {
         <TextInput
           flex={1}
           label={label}
-          {...(hint === undefined ? {} : { description: hint })}
+          {...defined({ description: hint })}
           value={what}
           onChange={(event) => setWhat(event.currentTarget.value)}
           maxLength={255}

@@ -57,8 +57,7 @@ export function bookCopies(command: Command<"book-copies">, view: View, _stamp: 
     ...(user ? { user: user.id, login: user.login } : {}),
     ...{ named: "", strength: user ? ("proven" as const) : ("none" as const), title: command.title, ended: "completed" as const },
     ...{ impressions: count, impressionsColor: color, sheets: whole.sheets, charged, verified: true, reservation: copyingOf(job) },
-    ...defined({ price: charged < whole.total && !command.received ? whole.total : undefined }),
-    ...defined({ activity, review }),
+    ...defined({ price: charged < whole.total && !command.received ? whole.total : undefined, activity, review }),
     report: reportOf(user, sides),
   });
   return { impressions: count, charged, ...defined({ review }) };
