@@ -78,7 +78,7 @@ async function ownPackage(): Promise<string> {
   return made.toString().trim();
 }
 
-/** Signs updates. A box takes them from whoever holds the private half: keep it, or no box of this image can be updated. */
+/** Returns the key that signs updates. Boxes trust any holder of its private half: keep it, or no box of this image can be updated. */
 async function signingKey(): Promise<ReturnType<typeof createPrivateKey>> {
   const file = values.key ?? join(work, "update-key.pem");
   const found = await readFile(file, "utf8").catch(() => undefined);

@@ -107,7 +107,7 @@ async function actOnUser(deps: Deps, user: User, what: UserAct, by: Actor, id: C
   }
 }
 
-/** Change by which somebody joins or leaves a unit; undefined: nothing changes. */
+/** Change by which a user joins or leaves a unit; undefined: nothing changes. */
 function unitChange(user: User, kind: UnitKind, unit: string, joins: boolean): Command<"change-user">["change"] | undefined {
   if (kind === "site" || kind === "department") {
     if (joins === (user[kind] === unit)) return undefined;
@@ -124,7 +124,7 @@ const jobName = ({ accounting }: Deps, id: JobId): string => {
   return job?.sender.user === undefined ? String(job?.number ?? id) : job.title || String(job.number);
 };
 
-/** In their order, some at once. What one is refused keeps none of the others. */
+/** Applies the act to each id, in order and some at once. A refusal of one stops none of the others. */
 async function all<Id extends string>(
   { currency }: Deps,
   language: Language,

@@ -1,4 +1,4 @@
-// Carries out large acts once another administrator approved them, and forgets those that nobody did.
+// Carries out large acts once another administrator approved them, and forgets those that were refused or expired.
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { isAwaited } from "../domain/approval.ts";
@@ -13,6 +13,7 @@ import { handlers } from "./server.ts";
 
 const lookEveryMs = 2_000;
 
+/** Starts the task that carries out approved acts every two seconds. */
 export const carryOutApproved = (deps: Deps): ScheduledTask => every(lookEveryMs, "carry out large acts", () => carryOutDue(deps), deps);
 
 /** Acts that wait came from a browser that is gone. */
@@ -25,6 +26,7 @@ const noBrowser: Browser = {
   forget: () => undefined,
 };
 
+/** Carries out the approved acts that this box keeps, records how each ended, and deletes the files of acts that are over. */
 export async function carryOutDue(deps: Deps): Promise<void> {
   const { accounting, box, clock, log, data } = deps;
   // Looked for first: the act of each is known by the end, or still being asked for.

@@ -1,5 +1,5 @@
 // Serves the files that add a queue to a computer, and those for managed fleets, at fixed addresses: a device opens them from a code on
-// another screen, signed in nowhere. Who has a token in such an address has the user's queue already.
+// another screen, signed in nowhere. The holder of the token in such an address has the user's queue already.
 import { createHash } from "node:crypto";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { type Authority, printerProfile } from "../certificates/profile.ts";
@@ -64,6 +64,7 @@ const shared: typeof scripts = {
   "group-policy.ps1": { type: "text/plain; charset=utf-8", of: (installed) => powershell(installed, true) },
 };
 
+/** Adds the routes under `/add/`: installers of a personal queue, found by its token, and of a shared queue. */
 export function addInstallers(app: FastifyInstance, deps: Deps, languageFor: (request: FastifyRequest) => Language): void {
   app.get<{ Params: { queue: string; token: string; file: string } }>("/add/:queue/:token/:file", async (request, reply) => {
     const { queue, token, file } = request.params;

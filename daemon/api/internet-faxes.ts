@@ -18,7 +18,7 @@ async function faxScannerAt({ scans, mailer }: Deps, address: string): Promise<S
   return scanner?.ifax && mailer.isSetUp ? scanner : undefined;
 }
 
-/** A refusal reaches the scanner while its user still stands there: nothing is kept or charged. */
+/** Takes one fax. A refusal reaches the scanner while its user is still there: nothing is kept or charged. */
 async function takeFax(deps: Deps, raw: Buffer, address: string, faxTo: string): Promise<FaxOutcome> {
   const { accounting, scans } = deps;
   const scanner = await faxScannerAt(deps, address);

@@ -123,6 +123,7 @@ const fileOf = (deps: Pick<Deps, "data">, act: string): string => join(directory
 
 /** Acts whose files are there, and which the state does not know yet. */
 const beingAsked = new Set<string>();
+/** Says whether the request for the act's approval is still on its way to the state: its file must be kept. */
 export const isBeingAsked = (act: string): boolean => beingAsked.has(act);
 
 /** Answers the request as it can be carried out now, or the refusal that says that it waits. */

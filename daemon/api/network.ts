@@ -71,5 +71,6 @@ function sentenceOf(language: Language, { said, facts = {} }: NetworkTestResult)
   return fill(language, key, { ...facts, offset: formatDuration(language, Math.abs(offsetMs)) });
 }
 
+/** Converts the trust in the clock to its form in the API. */
 export const clockView = (trust: ClockTrust): ClockView =>
   trust.trusted ? { trusted: true, by: trust.by } : { trusted: false, why: trust.why };

@@ -14,7 +14,7 @@ import type { Deps } from "./deps.ts";
 import type { Handlers } from "./handler.ts";
 import { countedUri } from "./print-servers.ts";
 
-/** A long document is read within seconds; the person waits for paper meanwhile. */
+/** Longest wait for a document to be read. A long one takes seconds, and its owner is waiting for paper. */
 const readWithinMs = 20_000;
 const lookEveryMs = 200;
 
@@ -72,7 +72,7 @@ interface OfferedPrint {
 async function savedAt({ accounting, clock, box }: Deps, { sent, desk, other, user, ticket }: OfferedPrint): Promise<Money | undefined> {
   const document = await described({ accounting, clock }, sent.id);
   if (!document?.facts) return undefined;
-  // By the box: the key of a print server changes no jobs.
+  // The box is the author of the change: the key of a print server changes no jobs.
   const changed = await accounting.propose({ name: "change-job", by: { kind: "box", name: box }, job: sent.id, ticket });
   if (isRefusal(changed)) return undefined;
   const there = accounting.ask({ name: "quote", job: sent.id, printer: other.name });

@@ -94,10 +94,11 @@ async function* once(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
   yield bytes;
 }
 
+/** Builds the URI of a printer on another computer, whose pages are only counted. */
 export const countedUri = (computer: string, printer: string): string =>
   `counted:/${encodeURIComponent(computer)}/${encodeURIComponent(printer)}`;
 
-/** The printer that stands for one of a log; added with the first print that is counted there. */
+/** Finds the box's printer for one that a log names; adds it with the first print that is counted there. */
 async function printerFor(
   { accounting }: Deps,
   by: Actor,
@@ -126,7 +127,7 @@ function countedPrint(
   };
 }
 
-/** The same line of a log is the same job, whoever sends it (UUID version 8). */
+/** Derives the job's id from a line of a log (UUID version 8): the same line is the same job, from any sender. */
 function jobFor(line: string): JobId {
   const hash = createHash("sha256").update(line).digest("hex");
   return [hash.slice(0, 8), hash.slice(8, 12), `8${hash.slice(13, 16)}`, `8${hash.slice(17, 20)}`, hash.slice(20, 32)].join("-") as JobId;

@@ -158,7 +158,7 @@ function costOf({ accounting }: Deps, { scanner, user, pages }: TerminalScan): P
   return { price, ...defined({ counted: countsScans(accounting, scanner, true) || undefined }) };
 }
 
-/** Scans of the people whom the caller may see, and those of nobody. */
+/** Lists the scans of the users whom the caller may see, and unclaimed ones. */
 const seenScans = ({ scans, accounting }: Deps): readonly { readonly scan: Scan; readonly login: string | undefined }[] =>
   scans.all().flatMap((scan) => {
     const login = scan.owner && accounting.ask({ name: "user", id: scan.owner })?.login;
@@ -184,7 +184,7 @@ function personOf({ accounting }: Deps, typed: string): User | Refusal {
   return accounting.ask({ name: "user-by-login", login: typed }) ?? refuse("no-such-thing", { kind: "user", name: typed });
 }
 
-/** The password of one server is never sent to another: whoever sets a server up there would learn it. */
+/** Says whether the saved password would go to another server. It must never: the owner of that server would learn it. */
 const isElsewhere = (before: Scanning["folder"], { path, password }: { readonly path: string; readonly password?: string }): boolean =>
   before?.secret !== undefined && path !== "" && password === undefined && serverOf(before.path) !== serverOf(typedFolder(path));
 

@@ -43,7 +43,7 @@ async function show(context: Context, named: string | undefined, hasLanguage: bo
       else if (text === undefined) draw({ lines: [say(language, "cli.display.none")], foot });
       else draw({ lines: ["Quoin", ...text.split("\n").flatMap((sentence) => ["", sentence])], ...defined({ link }) });
     } catch (error) {
-      // The box restarts, or is about to: a person may stand before the screen.
+      // The box restarts, or is about to: a person may be looking at the screen.
       draw({ lines: [say(language, "cli.display.waits"), error instanceof Error ? error.message : String(error)] });
     }
   }

@@ -13,7 +13,7 @@ const stickPlan = z.strictObject({
   settings: z.record(z.string().max(100), z.union([z.string(), z.number(), z.boolean()]).transform(String)).optional(),
   network: z
     .strictObject({
-      /** With the length of the prefix: 10.1.2.3/24. */
+      /** Address with the length of the prefix: 10.1.2.3/24. */
       address: z
         .string()
         .regex(/^[\d.]+\/\d{1,2}$/)

@@ -26,7 +26,7 @@ export const stickCommand = (cli: Cli, run: RunCommand, language: Language): Cli
     }),
   );
 
-/** A box that starts for the first time makes its keys meanwhile. */
+/** Longest wait for the box to start. At its first start it makes its keys in that time. */
 const startMs = 180_000;
 
 async function answers({ client, io: { clock } }: Context): Promise<void> {

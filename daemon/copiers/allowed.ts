@@ -19,5 +19,6 @@ export function allowedNow(terms: CopierTerms, waiting: readonly UnbookedPages[]
 
 const sidesOf = ({ service, mono, color }: UnbookedPages): number => (service === "copy" ? mono + color : 0);
 
+/** Computes the price of pages that are not booked yet, on the user's terms. */
 export const costOf = ({ service, mono, color }: UnbookedPages, { prices }: CopierTerms): number =>
   mono * prices[service] + color * prices["copy-color"];

@@ -33,7 +33,7 @@ export function afterLook(record: CopierRecord, look: LookAt): CopierRecord {
   return { ...next, unbooked: withPages(record.unbooked, made, ownerOf(record, before, look), at) };
 }
 
-/** Record once the operator's trial has shown that the counters are right as they stand. Pages that they counted while in doubt are listed. */
+/** Returns the record after the operator's trial has shown that the counters are right. Pages counted while in doubt are listed. */
 export function afterTrial({ doubt, alarm: _cleared, ...record }: CopierRecord, before: CounterLook | undefined): CopierRecord {
   const made = doubt && before && madeBetween(doubt.first, before.counts);
   return before && Array.isArray(made) ? { ...record, unbooked: withPages(record.unbooked, made, unchecked, before.at) } : record;

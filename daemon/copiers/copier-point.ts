@@ -1,4 +1,4 @@
-// One copier beside a terminal of this box: looks at its counters, opens it for whoever is signed in, and books what came out.
+// One copier beside a terminal of this box: looks at its counters, opens it for the user who is signed in, and books what came out.
 import type { Accounting } from "../accounting.ts";
 import { controlOf, type Copier, type CopierFunction, type CopierService, type CopierTerms, type CopierTrial } from "../domain/copier.ts";
 import { defined } from "../domain/defined.ts";
@@ -66,7 +66,7 @@ export interface CopierPointParts {
   readonly log: Log;
 }
 
-/** Interval of looks while nobody is there: pages that are copied without signing in are found, and no copier is kept awake. */
+/** Interval of looks while no user is there: pages that are copied without signing in are found, and no copier is kept awake. */
 const idleMs = 30_000;
 /** Pages that follow each other sooner are one job. */
 const togetherMs = 1_500;
@@ -90,7 +90,7 @@ export class CopierPoint {
   #lookedAt: number;
   #printedAt: number;
   #silentSince: number | undefined;
-  /** Functions that it was opened for. undefined: nobody knows, as after a start; it is closed first. */
+  /** Functions that the copier was opened for. undefined: unknown, as after a start; the copier is closed first. */
   #opened: string | undefined;
   #turn: Promise<unknown> = Promise.resolve();
   #cancel: () => void = () => undefined;
@@ -106,7 +106,7 @@ export class CopierPoint {
     const { look, visits, printedAt = Number.NEGATIVE_INFINITY } = parts.file.record;
     this.#printedAt = printedAt;
     this.#lookedAt = look?.at ?? parts.clock.now();
-    // The box stopped while somebody was signed in: the terminal would have signed them out since.
+    // The box stopped while a user was signed in: the terminal would have signed them out since.
     const until = Math.min(parts.clock.now(), this.#lookedAt + aliveMs + leftMs);
     if (visits.some(({ to }) => to === undefined)) void this.#write((record) => ended(record, until));
     this.#later(0);
@@ -121,7 +121,7 @@ export class CopierPoint {
     return this.#parts.file.record;
   }
 
-  /** Opens it for somebody who signed in beside it. */
+  /** Opens the copier for a user who signed in beside it. */
   visit(visitor: CopierVisitor): CopierVisitHandle {
     const since = this.#parts.clock.now();
     const here: PresentVisitor = { ...visitor, since, charged: money(0), copies: { mono: 0, color: 0 } };
@@ -147,7 +147,7 @@ export class CopierPoint {
     void this.#next(() => this.#write((record) => ({ ...record, printedAt }))).catch(() => undefined);
   }
 
-  /** Runs trial copies, of which nothing is booked. Once some were counted, its counters are believed as they stand. */
+  /** Runs trial copies, of which nothing is booked. Once some were counted, the counters' present values are believed. */
   trial(act: (meter: CopierMeter) => Promise<CopierTrial | undefined>): Promise<CopierTrial | undefined> {
     return this.#next(async () => {
       const first = await this.#read();
@@ -179,7 +179,7 @@ export class CopierPoint {
   /** Notes that a list with the codes of these people was made: those who were on none begin at 0. */
   listCodes(people: readonly UserId[]): Promise<void> {
     return this.#next(async () => {
-      // Files were read at another box: only the next one tells where the counters stand.
+      // Files were read at another box: only the next one tells the counters' values.
       if (this.#parts.copier.trial && !this.record.files) return;
       await this.#write((record) => ({ ...record, codes: { ...Object.fromEntries(people.map((user) => [user, {}])), ...record.codes } }));
     });
@@ -223,7 +223,7 @@ export class CopierPoint {
 
   get #isBusy(): boolean {
     const { file, clock, meter } = this.#parts;
-    // The last look comes after the time in which pages may be late: from then on they are nobody's.
+    // The last look comes after the time in which pages may be late: from then on they belong to no visit.
     const last = this.#silentSince === undefined ? this.#lookedAt : clock.now();
     return (
       this.#visitor !== undefined ||
@@ -286,7 +286,7 @@ export class CopierPoint {
 
   async #begin(visitor: PresentVisitor): Promise<void> {
     const { meter, clock } = this.#parts;
-    // Waits until all pages of the visit before are counted; no longer where the clock was set back meanwhile.
+    // Waits until all pages of the visit before are counted; no longer where the clock was set back during the wait.
     const until = clock.monotonic() + meter.lateMs;
     while (meter.open && clock.monotonic() < until && stillLate(this.record.visits, clock.now(), meter.lateMs).length > 0) {
       await clock.sleep(meter.lookMs);

@@ -202,7 +202,7 @@ export class Copiers {
       const meter = simulatedMeter(file.record.look?.counts);
       return { meter, panel: meter };
     }
-    // Its counters are read from files.
+    // This copier's counters are read from files.
     if (copier.interface === "codes") return { meter: { lateMs: 0, lookMs: 1_000, read: async () => ({}) } };
     if (copier.interface !== "coin-box") return { meter: snmpMeter(copier.address, makerNamed(copier.profile), snmp) };
     const module = openIoModule(copier.module ?? copier.address, (port) => guard.at(port));

@@ -1,4 +1,4 @@
-// Trial copies, like the calibration of a printer: somebody makes a few, and what was counted is compared.
+// Trial copies, like the calibration of a printer: the operator makes a few, and what was counted is compared.
 import type { CopierFunction, CopierTrial } from "../domain/copier.ts";
 import { copierFunctions } from "../domain/copier.ts";
 import type { Clock } from "../runtime/clock.ts";
@@ -8,7 +8,7 @@ import type { CopierMeter } from "./meters/contract.ts";
 /** `counted`: of how many copies. `stopped`: it is closed with the first, to see how many follow. */
 export type TrialPart = "counted" | "stopped";
 
-/** Time for somebody to walk to the glass, and to make the copies. */
+/** Time for the operator to walk to the glass, and to make the copies. */
 const firstWithinMs = 90_000;
 const stillMs = 4_000;
 

@@ -20,7 +20,7 @@ export interface Between {
   readonly isLocked: boolean;
 }
 
-/** The only visit that can have made the pages; `two`: several can, or nobody who signed in; `nobody`: none can. */
+/** Finds the only visit that can have made the pages; `two`: several can, or a person not signed in; `nobody`: none can. */
 export function makerOf(visits: readonly CopierVisit[], between: Between): CopierVisit | "nobody" | "two" {
   const { since, until, lateMs, isLocked } = between;
   const able = visits.filter(({ from, to = Number.POSITIVE_INFINITY }) => from < until && to + lateMs > since);
@@ -30,7 +30,7 @@ export function makerOf(visits: readonly CopierVisit[], between: Between): Copie
   return isLocked || isCovered(able, between) ? (able.at(-1) ?? first) : "two";
 }
 
-/** Says whether somebody was signed in all the time between the looks: then nobody copied without. */
+/** Says whether visits cover all the time between the looks: then no copy was made without a sign-in. */
 function isCovered(visits: readonly CopierVisit[], { since, until, lateMs }: Between): boolean {
   let covered = since;
   for (const { from, to = Number.POSITIVE_INFINITY } of visits.toSorted((a, b) => a.from - b.from)) {

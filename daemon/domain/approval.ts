@@ -32,7 +32,7 @@ export interface LargeAct {
   readonly judge?: string;
 }
 
-/** An act that nobody approved by then is dropped. */
+/** Time after which an act that is not approved is dropped. */
 export const approvalMs = 7 * 24 * 60 * 60 * 1000;
 export const mostLargeActs = 200;
 
@@ -42,8 +42,10 @@ export const isLooser = (before: ApprovalRule, after: ApprovalRule): boolean =>
     (limit) => before[limit] !== undefined && (after[limit] ?? Number.POSITIVE_INFINITY) > before[limit],
   );
 
+/** Says whether an act touches more users or more money than the rule allows without approval. */
 export const isOverLimit = ({ amount, people }: ApprovalRule, act: Pick<LargeAct, "people" | "amount">): boolean =>
   (people !== undefined && act.people > people) || (amount !== undefined && (act.amount ?? 0) > amount);
 
+/** Says whether an act still waits for approval and has not expired. */
 export const isAwaited = ({ state, at }: Pick<LargeAct, "state" | "at">, now: number): boolean =>
   state === "waiting" && now < at + approvalMs;

@@ -80,7 +80,7 @@ export const copierServices = ["copy", "scan", "fax"] as const;
 export type CopierService = (typeof copierServices)[number];
 
 /**
- * Reason why pages of a copier are listed: nobody was signed in, two people could have made them, the credit or the right of the person did not
+ * Reason to list a copier's pages: no user was signed in, two people could have made them, the credit or the right of the person did not
  * cover them, or the count itself is in doubt.
  */
 export type CopierReview = "copied-by-nobody" | "copied-by-two" | "copied-beyond-credit" | "copied-without-right" | "copied-unchecked";

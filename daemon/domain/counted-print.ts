@@ -4,7 +4,7 @@ import type { JobId, UserId } from "./ids.ts";
 export interface CountedPrint {
   /** Made of its place in that log, so that a log that is read twice counts once. */
   readonly job: JobId;
-  /** Its number there. */
+  /** Number of the job where it was printed. */
   readonly number: number;
   /** ms since 1970. */
   readonly at: number;

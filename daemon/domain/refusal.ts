@@ -8,7 +8,7 @@ export type RefusalCode =
   | "account-info-needed" // the job has no owner yet
   | "account-limit-reached" // not enough credit; `missing` says how much
   | "approval-needed" // of another administrator; `n` people, `total`
-  | "approval-own" // nobody approves their own act
+  | "approval-own" // an administrator cannot approve their own act
   | "already-claimed" // the box has its administrator
   | "already-exists"
   | "backup-not-made" // `detail` says why
@@ -80,7 +80,7 @@ export type RefusalCode =
   | "network-fixed" // the machine's own system sets it
   | "network-not-pending" // no change of the network waits to be confirmed
   | "no-such-thing" // `kind` and `name`
-  | "copier-closed" // nobody is signed in who may use that function
+  | "copier-closed" // no user is signed in who may use that function
   | "copier-elsewhere" // `name` is counted by `box`
   | "copier-silent" // `name` does not answer
   | "copier-codes-lower" // a file has counters below those that were read last

@@ -83,6 +83,7 @@ const lasting: ReadonlySet<ScanProblem> = new Set<ScanProblem>([
   "fax-refused",
   "right-missing",
 ]);
+/** Says whether time alone does not mend the problem. */
 export const isLasting = (problem: ScanProblem): boolean => lasting.has(problem);
 
 /** Destinations that a person may choose: set up, and not ticked away. `printer`: the same machine as the scanner. */

@@ -14,10 +14,11 @@ export interface NetworkFacts {
 export interface NetworkInterface {
   readonly name: string;
   readonly mac: string;
-  /** With the length of the prefix: 192.168.1.20/24. */
+  /** Addresses with the length of the prefix: 192.168.1.20/24. */
   readonly addresses: readonly string[];
 }
 
+/** Reads this machine's name, interfaces, gateway, name servers and time servers. A missing file counts as empty. */
 export async function networkFacts(): Promise<NetworkFacts> {
   const text = (path: string): Promise<string> => readFile(path, "utf8").catch(() => "");
   const within = async (directory: string): Promise<string[]> =>

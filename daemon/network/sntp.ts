@@ -2,7 +2,7 @@
 import { createSocket } from "node:dgram";
 import type { Clock } from "../runtime/clock.ts";
 
-/** From 1900, where NTP counts from, to 1970, in seconds. */
+/** Seconds from 1900, where NTP counts from, to 1970. */
 const epoch = 2_208_988_800;
 const size = 48;
 
@@ -18,6 +18,7 @@ export type NtpAnswer =
   /** ms by which the server is ahead of this clock. */
   { readonly offsetMs: number; readonly stratum: number } | { readonly wrong: "no-answer-to-this" | "not-synchronised" | "refuses" };
 
+/** Reads a time server's answer to `request`: the offset of this clock, or the reason why the answer is of no use. */
 export function readNtp(packet: Uint8Array, request: Uint8Array, sentAt: number, receivedAt: number): NtpAnswer {
   const answer = Buffer.from(packet);
   if (answer.length < size || ((answer[0] ?? 0) & 7) !== 4 || !answer.subarray(24, 32).equals(Buffer.from(request).subarray(40, 48)))
@@ -30,6 +31,7 @@ export function readNtp(packet: Uint8Array, request: Uint8Array, sentAt: number,
   return { offsetMs: Math.round((heard - sentAt + (told - receivedAt)) / 2), stratum };
 }
 
+/** Writes a time, given in milliseconds since 1970, as an NTP timestamp at byte `at`. */
 export function writeTime(packet: Buffer, at: number, ms: number): void {
   const seconds = Math.floor(ms / 1000);
   packet.writeUInt32BE((seconds + epoch) % 2 ** 32, at);

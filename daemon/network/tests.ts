@@ -35,7 +35,7 @@ export type NetworkTestCode =
   | "name-elsewhere"
   | "host-unknown";
 
-/** By this name server, or by the machine's own where none is named. */
+/** Looks a name up by this name server, or by the machine's own where none is named. */
 export async function tryName(name: string, server: string | undefined): Promise<NetworkTestResult> {
   try {
     const addresses =
@@ -69,9 +69,10 @@ async function resolveAt(server: string, name: string): Promise<string[]> {
   });
 }
 
-/** Further away than this the times in the books would be wrong to a reader's eye. */
+/** Largest offset that counts as right: beyond it, the times in the ledger would look wrong to a reader. */
 const rightMs = 2_000;
 
+/** Asks a time server, and says how far this clock is off or why the server did not help. */
 export async function tryTime(server: string, clock: Clock): Promise<NetworkTestResult> {
   const { host, port } = hostAndPort(server, 123);
   const facts = { server };

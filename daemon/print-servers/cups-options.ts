@@ -17,7 +17,7 @@ export function withCupsOptions(ticket: Ticket, text: string): Ticket | undefine
   const paper = options.get("pagesize") ?? options.get("media");
   const media = paper === undefined ? undefined : mediaOf(paper);
   if (!ranges || (paper !== undefined && media === undefined)) return undefined;
-  // Its ranges count printed sides, those of a ticket the document's pages.
+  // The ranges of CUPS count printed sides, those of a ticket the document's pages.
   const pages = ranges.map(([from, to]) => [(from - 1) * numberUp + 1, to * numberUp] as const);
   return {
     ...ticket,

@@ -29,7 +29,7 @@ const asked = keyword(
   ...(["printer-name", "device-uri", "printer-info", "printer-location", "queued-job-count", "printer-state"] as const),
 );
 
-/** By name. Classes of queues are left out: they print through their members. */
+/** Lists the server's queues by name. Classes of queues are left out: they print through their members. */
 export async function cupsQueues(cups: CupsCall, directory: string): Promise<readonly CupsQueue[]> {
   const [groups, text] = [await cups(operations.cupsGetPrinters, [asked]), await readFile(join(directory, "printers.conf"), "utf8")];
   const devices = devicesIn(text);

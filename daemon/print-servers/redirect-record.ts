@@ -5,14 +5,14 @@ import { replaceFile } from "../runtime/files.ts";
 
 /** Queue that prints through a box, or is about to. */
 export interface RedirectedQueue {
-  /** Its device before, with its password. */
+  /** Former device of the queue, with its password. */
   readonly device: string;
   /** Queue and printer of the box. Absent: its pages are only counted. */
   readonly queue?: string;
   readonly printer?: string;
   /** The printer was added for this queue. */
   readonly ownPrinter?: true;
-  /** Its driver was replaced: by this, the former one is kept beside this record, or there was none. */
+  /** Set where the driver was replaced. `kept`: the former one is beside this record; `none`: the queue had no driver. */
   readonly driver?: "kept" | "none";
   /** Paused while its device and its driver change. */
   readonly paused?: true;

@@ -20,7 +20,7 @@ export type KeepReason =
   | "driver"
   /** The same, and its printer names no language that a box can write instead. */
   | "language"
-  /** Its driver was being replaced when the command stopped. */
+  /** The queue's driver was being replaced when the command stopped. */
   | "half-way"
   /** The printer has to say first whether it takes what the driver writes. */
   | "silent"
@@ -40,7 +40,7 @@ export type RedirectOutcome = Pick<CupsQueue, "name" | "shown"> &
   (
     | { readonly to: string; readonly counts: "pages" | "estimated"; readonly driverless?: true }
     | { readonly why: KeepReason }
-    /** In the words of the box or of CUPS. */
+    /** Reason, in the words of the box or of CUPS. */
     | { readonly refused: string }
   );
 
@@ -102,6 +102,7 @@ const patienceMs = 20_000;
 /** Says whether the pages of what the driver writes are only counted, and never drawn. */
 export const isEstimated = (writes: DriverOutput): boolean => (drawnByPrinters as readonly string[]).includes(writes);
 
+/** Points the queues at the box. Records their former devices before any is changed, for the way back. */
 export async function redirectQueues(
   deps: RedirectDeps,
   box: BoxQueues,
@@ -272,7 +273,7 @@ async function takeBack({ record }: RedirectDeps, box: BoxRemovals, name: string
 export type ReturnOutcome = Pick<CupsQueue, "name"> &
   (
     | { readonly device: string; readonly emptied: boolean }
-    /** `changed`: somebody gave it another device meanwhile. */
+    /** `changed`: the queue was given another device after it was redirected. */
     | { readonly why: "busy" | "changed" | "not-redirected" | "cups-silent" | "box-silent" }
     | { readonly refused: string }
   );

@@ -17,7 +17,7 @@ export interface WindowsQueue {
 /** A row with its columns by name, in small letters. */
 type Row = Readonly<Partial<Record<string, string>>>;
 
-/** Tables may follow each other: each begins with its heads. `#TYPE` stands before them where PowerShell 5 saved the list. */
+/** Reads the rows of a sheet. Tables may follow each other, each with its heads; PowerShell 5 writes `#TYPE` before them. */
 export function rowsOfSheet(sheet: readonly SheetRow[]): readonly Row[] {
   const rows: Row[] = [];
   let heads: readonly string[] = [];
@@ -50,6 +50,7 @@ function objectsIn(value: unknown, deep: number): readonly Row[] {
 
 const isPlain = (value: unknown): boolean => ["string", "number", "boolean"].includes(typeof value);
 
+/** Joins the rows of printers with those of their ports: one queue for each printer's name. */
 export function windowsQueues(rows: readonly Row[]): readonly WindowsQueue[] {
   const ports = new Map(rows.flatMap((row) => (row["portname"] === undefined ? [[row["name"]?.toLowerCase() ?? "", row] as const] : [])));
   const queues = new Map<string, WindowsQueue>();

@@ -2,9 +2,9 @@
 import { trust } from "../installers/powershell-script.ts";
 
 export interface RedirectedPrinter {
-  /** Its name on the server. */
+  /** Name on the server. */
   readonly name: string;
-  /** Its port before. */
+  /** Port before the redirection. */
   readonly port: string;
   /** Queue of the box. */
   readonly queue: string;
@@ -41,6 +41,7 @@ const forEach = (acts: readonly string[]): readonly string[] => [
 /** Windows PowerShell reads accents only after a byte-order mark. */
 const script = (lines: readonly string[]): string => `\ufeff${lines.join("\r\n")}\r\n`;
 
+/** Writes the script that gives each printer an LPR port of the box. */
 export function redirectScript(printers: readonly RedirectedPrinter[], { host, port }: LpdAddress): string {
   return script([
     "# Quoin: run as administrator on the print server. quoin-undo.ps1 takes it back.",
@@ -58,6 +59,7 @@ export function redirectScript(printers: readonly RedirectedPrinter[], { host, p
   ]);
 }
 
+/** Writes the script that gives the printers their former ports back, and removes those of the box. */
 export function undoScript(printers: readonly RedirectedPrinter[]): string {
   return script([
     "# Quoin: run as administrator on the print server. Gives the printers their former ports back.",

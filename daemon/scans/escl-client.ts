@@ -94,13 +94,13 @@ export class EsclScanner {
         yield page.body;
       }
     } finally {
-      // Without this, the scanner would hold the rest for somebody who left.
+      // Without this, the scanner would hold the rest for a user who left.
       if (!ended) await this.#ask(job, { method: "DELETE", signal: clock.timeout(answerMs) }, mostTextBytes).catch(() => undefined);
     }
   }
 
   async #ask(url: URL, { method = "GET", body, signal }: EsclRequest, mostBytes: number) {
-    // Stopped between two pages: nobody would hear of it after this.
+    // The scan may have been stopped between two pages: a listener added after this would miss that.
     signal.throwIfAborted();
     const late = AbortSignal.any([signal, this.#parts.clock.timeout(url.pathname.endsWith("/NextDocument") ? pageMs : answerMs)]);
     const socket = await this.#connect(url, late);

@@ -78,6 +78,7 @@ function sourceOf(caps: unknown): ScanSource | undefined {
   };
 }
 
+/** Reads ScannerCapabilities: the model, and what glass, feeder and duplex feeder can do. undefined: the text is something else. */
 export function readAbilities(text: string): ScannerAbilities | undefined {
   const [caps] = at(parse(text), "ScannerCapabilities");
   if (caps === undefined) return undefined;
@@ -90,6 +91,7 @@ export function readAbilities(text: string): ScannerAbilities | undefined {
   return { ...(model ? { model } : {}), ...(platen ? { platen } : {}), ...(feeder ? { feeder } : {}), ...(duplex ? { duplex } : {}) };
 }
 
+/** Reads ScannerStatus: busy, jammed, and paper in the feeder. undefined: the text is something else. */
 export function readStatus(text: string): ScannerStatus | undefined {
   const [status] = at(parse(text), "ScannerStatus");
   if (status === undefined) return undefined;

@@ -25,7 +25,7 @@ export interface FolderFile {
   /** The same at each try, so that one takes the place of what the last left half-written. */
   readonly id: string;
   readonly bytes: number;
-  /** In hexadecimal digits. Given: the file gets its name only after it was read back as it was written. */
+  /** Checksum in hexadecimal digits. Where it is given, the file gets its name only after it was read back as it was written. */
   readonly sha256?: string;
   readonly open: () => AsyncIterable<Uint8Array>;
 }

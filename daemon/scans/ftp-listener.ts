@@ -24,7 +24,7 @@ export interface FtpListenerParts {
 }
 
 const mostClients = 40;
-/** A scanner that feeds a long stack says nothing meanwhile. */
+/** Longest silence of a scanner. One that feeds a long stack says nothing until it is done. */
 const idleMs = 5 * 60_000;
 const dataMs = 30_000;
 const longestLine = 1024;
@@ -107,7 +107,7 @@ class FtpSession {
     this.#read = lines.pop() ?? "";
     if (this.#read.length > longestLine || lines.some((line) => line.length > longestLine)) return void this.#socket.destroy();
     for (const line of lines) {
-      // Telnet signs may stand before ABOR.
+      // Telnet signs may come before ABOR.
       const [, verb = "", rest = ""] = /([A-Za-z]{3,4})(?: (.*))?$/.exec(line.trim()) ?? [];
       if (verb.toUpperCase() === "ABOR") this.#data?.destroy();
       this.#last = this.#last

@@ -16,7 +16,7 @@ export type ScanAct = { readonly act: "claim" | "keep" | "remove" } | { readonly
 
 export interface ScansOfPerson {
   readonly scans: readonly Scan[];
-  /** Scans of nobody that may be theirs. */
+  /** Unclaimed scans that may be theirs. */
   readonly unclaimed: readonly Scan[];
 }
 
@@ -61,8 +61,8 @@ export class PersonalScans {
   }
 
   /**
-   * Person for whom another box asks. The disk of an observer belongs to whoever takes it: it shows the browser of the person, in a session
-   * that a voter opened; without it, it asks for nobody.
+   * Finds the user for whom another box asks. An observer's disk can be stolen, so an observer must show the user's browser, in a session
+   * that a voter opened; without it, the request is for no user.
    */
   async #asked({ node, query, body }: PeerCall): Promise<{ readonly user: UserId; readonly scan: ScanId; readonly act?: ScanAct }> {
     const { accounting, clock } = this.#parts;

@@ -58,7 +58,7 @@ export async function* scanPdf(
       yield page;
     }
   };
-  // Its writer asks for the next page only after the pieces of the one before: until then that page has come.
+  // The PDF writer asks for the next page only after the pieces of the one before: until then that page has come.
   for (const piece of picturesPdf(given())) {
     yield piece;
     next ??= await fetch();

@@ -27,7 +27,7 @@ export interface Scan {
   readonly bytes: number;
   /** Absent: not counted yet, or no pages can be counted in this format. */
   readonly pages?: number;
-  /** Its end is missing: the scanner stopped, or the connection broke. */
+  /** The scan's end is missing: the scanner stopped, or the connection broke. */
   readonly isCut?: true;
   /** Absent: claimed by no user yet. */
   readonly owner?: UserId;
@@ -38,9 +38,9 @@ export interface Scan {
   readonly faxTo?: string;
   /** Says that it was started at a terminal, not at the machine's own panel. */
   readonly isFromTerminal?: true;
-  /** Its owner has not yet said at the terminal whether it is sent or deleted: it is neither booked nor on their page. */
+  /** The scan's owner has not yet said at the terminal whether it is sent or deleted: it is neither booked nor on their page. */
   readonly isHeld?: true;
-  /** Its pages are booked for its owner, or by the machine's own counters. */
+  /** The scan's pages are booked for its owner, or by the machine's own counters. */
   readonly isBooked?: true;
   /** Tries to deliver it so far, and the time of the next one. */
   readonly tries?: number;
@@ -174,7 +174,7 @@ export class ScanStore {
     };
   }
 
-  /** A scan that was deleted meanwhile stays deleted. */
+  /** Changes fields of a scan's record. A scan that was deleted before the change stays deleted. */
   change(id: ScanId, changed: { readonly [Field in keyof Scan]?: Scan[Field] | undefined }): Promise<Scan | undefined> {
     return this.#inTurn(async () => {
       const before = this.get(id);
@@ -239,7 +239,7 @@ export class ScanStore {
     this.#scans.set(scan.id, scan);
   }
 
-  /** Takes up what the last run left. Documents that never became whole were never acknowledged, and deleted ones are nobody's. */
+  /** Takes up what the last run left. Documents that never became whole were never acknowledged, and deleted ones have no owner. */
   async #read(): Promise<void> {
     const { directory, log } = this.#parts;
     const names = await readdir(directory);

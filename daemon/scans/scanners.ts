@@ -12,6 +12,7 @@ type State = Pick<Accounting, "ask">;
 const copierOf = (accounting: State, name: string): Copier | undefined =>
   accounting.ask({ name: "copiers" }).find((copier) => copier.name === name);
 
+/** Lists the scanners. Each takes the title, address and terminal that it lacks from the copier of the same name. */
 export const scannersOf = (accounting: State): readonly Scanner[] =>
   accounting.ask({ name: "scanning" }).scanners.map((scanner) => {
     const copier = copierOf(accounting, scanner.name);

@@ -64,6 +64,7 @@ const undoMs = 10_000;
 /** Scanners that send under one name may give another, right after. */
 const renameMs = 1_000;
 
+/** Service for the scans of this box: takes them in, finds their owners, has them delivered, and deletes old ones. */
 export class Scans {
   readonly #parts: ScansParts;
   readonly #deliveries: ScanDeliveries;
@@ -151,7 +152,7 @@ export class Scans {
     return this.#parts.store.list().filter(({ owner, isHeld }) => owner === user && !isHeld);
   }
 
-  /** Scans of nobody that may be this user's. */
+  /** Lists the unclaimed scans that may be this user's. */
   claimable(user: UserId): readonly Scan[] {
     return this.#parts.store.list().filter(({ owner, near = [] }) => owner === undefined && near.includes(user));
   }
@@ -165,7 +166,7 @@ export class Scans {
     return targetsAt(this.#parts.accounting, user, scanner);
   }
 
-  /** Gives a scan of nobody to a user. */
+  /** Gives an unclaimed scan to a user. */
   async assign(id: ScanId, user: UserId): Promise<Scan | Refusal> {
     const scan = this.#parts.store.get(id);
     if (!scan || scan.owner !== undefined) return unknownScan(id);
@@ -264,7 +265,7 @@ export class Scans {
     this.#deliveries.soon();
   }
 
-  /** A user signed in beside a scanner: its last scans of nobody may be theirs. */
+  /** Handles a sign-in beside a scanner: the scanner's last unclaimed scans may be that user's. */
   async #near(terminal: TerminalName, user: UserId): Promise<void> {
     const { accounting, store, clock, log } = this.#parts;
     const here = scannersOf(accounting).filter((each) => each.terminal === terminal);
@@ -299,6 +300,7 @@ export class Scans {
 const isUnplanned = ({ owner, to, isCut, nextAt, problem, arrived }: Scan): boolean =>
   owner !== undefined && !arrived && (to === undefined || (to !== "portal" && !isCut && nextAt === undefined && problem === undefined));
 
+/** Builds the refusal for a scan that does not exist. */
 export const unknownScan = (name: string): Refusal => refuse("no-such-thing", { kind: "scan", name });
 
 const endings: Readonly<Partial<Record<DocumentFormat, string>>> = {
@@ -310,7 +312,7 @@ const endings: Readonly<Partial<Record<DocumentFormat, string>>> = {
 
 interface ReceivedScan {
   readonly format: DocumentFormat;
-  /** Its end is there. */
+  /** The document's end is there. */
   readonly isWhole: boolean;
 }
 

@@ -12,7 +12,7 @@ export interface CopierCommandTypes {
   /** Gives each user the first of their codes for copiers that is free, unless they have one. `indexes`: hashes of these codes. */
   "give-copier-codes": [{ people: readonly { readonly user: UserId; readonly indexes: readonly string[] }[] }, { done: true }];
   /**
-   * Books pages that a copier counted, once for each `job`. Without a `user` they are charged to nobody and listed, for the reason in
+   * Books pages that a copier counted, once for each `job`. Without a `user` they are listed and not charged, for the reason in
    * `review`.
    */
   "book-copies": [

@@ -25,6 +25,7 @@ export function copierQuestion(query: CopierQuery, state: StateReader): Answer<C
   return query.name === "copier-terms" ? termsAt(state, query) : scanPrice(state, query);
 }
 
+/** Answers the query `copier-terms`. undefined: the copier or the user is unknown, or the account is closed, closing or expired. */
 export function termsAt(
   state: StateReader,
   { copier: name, user: id, activity: chosen, made = { mono: 0, color: 0 } }: Query<"copier-terms">,

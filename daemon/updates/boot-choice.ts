@@ -2,6 +2,7 @@
 
 /** The system lies in two slots: an update goes into the one that does not run. */
 export type Slot = "a" | "b";
+/** Returns the other of the two slots. */
 export const otherSlot = (slot: Slot): Slot => (slot === "a" ? "b" : "a");
 
 /** GRUB takes no other size. */

@@ -21,6 +21,7 @@ const magic = "quoin update 1\n";
 /** No header comes near. */
 export const longestHeader = 4096;
 
+/** Writes the head of an update: its two lines of text, and their signature. */
 export function headerOf(about: BundleHeader, key: KeyObject): Buffer {
   const { version, built, edition, architecture, bytes, sha256 } = about;
   const told = Buffer.from(`${magic}${JSON.stringify({ version, built, edition, architecture, bytes, sha256 })}\n`);
@@ -65,6 +66,7 @@ export function refusesRelease(header: BundleHeader, running: Release & { readon
   return isOlder(header, running) ? "older" : undefined;
 }
 
+/** Says whether `one` is older than `other`: by version, and by the time of the build where the versions are equal. */
 export function isOlder(one: Release, other: Release): boolean {
   const [numbers, others] = [one, other].map(({ version }) => version.split(".").map(Number)) as [number[], number[]];
   const differs = others.findIndex((number, i) => number !== numbers[i]);

@@ -1,4 +1,4 @@
-// Tells where an appliance keeps the key of its encrypted data partition, and its recovery key until somebody has written that down. Both are
+// Tells where an appliance keeps the key of its encrypted data partition, and its recovery key until the operator has noted that. Both are
 // files of the image's own system (image/disk/tree/usr/lib/quoin-system/open-data).
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";

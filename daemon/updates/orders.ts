@@ -17,6 +17,7 @@ export interface Order {
 /** The cluster learns what is new 10 minutes after its last box was updated; from then on none can go back. */
 const longestTrial = 8;
 
+/** Reads an order, and keeps the length of its trial within bounds. Throws unless it names an update in the folder of updates. */
 export function orderIn(text: string): Order {
   const { file, trialMinutes } = JSON.parse(text) as Partial<Order>;
   if (typeof file !== "string" || !/^\/var\/lib\/quoin\/updates\/[\w-]+\.update$/.test(file)) throw new Error("the order names no update");

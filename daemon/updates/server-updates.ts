@@ -26,12 +26,13 @@ export interface ServerUpdateParts {
 const lookEveryMs = 5 * 60_000;
 /** Longer than writing, restarting, a trial and the way back. */
 const turnMs = 20 * 60_000;
-/** Hours of the site's own time in which nobody prints. */
+/** Hour of the site's own time until which updates may begin: printers are idle at night. */
 const untilHour = 5;
 /** Turns after which the first comes again. Every night of five hours holds so many whole ones, in any time zone. */
 const turns = 14;
 const answerMs = 30_000;
 
+/** Starts the task that looks for an update at the site's server every five minutes. */
 export const followServer = (parts: ServerUpdateParts): ScheduledTask =>
   every(lookEveryMs, "look for an update", () => lookAtServer(parts), parts);
 

@@ -14,6 +14,7 @@ const systemFolder = "/usr/lib/quoin-system";
 const partition = (name: string): string => `/dev/disk/by-partlabel/quoin-${name}`;
 const loaderMount = "/run/quoin-boot";
 
+/** Reads the running release, its slot, and whether it is on trial. Throws on a machine that was not started from the image. */
 export async function running(): Promise<{ readonly release: Release; readonly slot: Slot; readonly onTrial: boolean }> {
   const found = runningSlot(await readFile("/proc/cmdline", "utf8"));
   if (found === undefined) throw new Error("this machine was not started from an image of Quoin");

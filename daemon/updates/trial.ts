@@ -9,7 +9,7 @@ export interface BoxAnswer {
   readonly books: { readonly rows: number; readonly problem?: string };
   readonly users: number;
   readonly printers: readonly { readonly name: string; readonly state: string }[];
-  /** Told by a system on trial only. */
+  /** State of the self-test, which only a system on trial reports. */
   readonly selfTest?: SelfTestState;
 }
 
@@ -24,6 +24,7 @@ export interface BeforeUpdate {
 const answering = ({ printers }: BoxAnswer): readonly string[] =>
   printers.filter(({ state }) => state !== "unreachable" && state !== "unknown").map(({ name }) => name);
 
+/** Takes from the box's status the figures that the new system is compared with. */
 export const beforeUpdate = (answer: BoxAnswer): BeforeUpdate => ({
   rows: answer.books.rows,
   users: answer.users,

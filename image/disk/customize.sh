@@ -20,7 +20,7 @@ fi
 
 chroot "$new" systemctl --quiet enable systemd-networkd systemd-resolved systemd-timesyncd quoin \
   quoin-network.path quoin-network.service quoin-display@tty1.service quoin-update.path quoin-trial.service quoin-settle.service
-# A reader is a keyboard, and a keyboard at a box is nobody's.
+# A reader is a keyboard, and a keyboard at a box must control nothing.
 chroot "$new" systemctl --quiet mask getty.target console-getty.service getty@.service serial-getty@.service ctrl-alt-del.target \
   rescue.service systemd-firstboot.service systemd-networkd-wait-online.service \
   apt-daily.timer apt-daily-upgrade.timer dpkg-db-backup.timer e2scrub_all.timer e2scrub_reap.service systemd-journal-catalog-update.service systemd-hwdb-update.service 2>/dev/null

@@ -15,7 +15,7 @@ const sources = [
 export const systemPackages = [
   ...["linux-image-amd64", "initramfs-tools", "zstd", "systemd-sysv", "systemd-repart", "systemd-resolved", "systemd-timesyncd", "udev"],
   ...["ca-certificates", "e2fsprogs", "iproute2", "kmod", "netbase", "tzdata"],
-  // Brings nightly backups and scans to file servers: nobody mounts a disk on an appliance.
+  // Brings nightly backups and scans to file servers: an operator cannot mount a disk on an appliance.
   "smbclient",
   // The encrypted data partition, and the computer's TPM that keeps its key.
   ...["cryptsetup-bin", "systemd-cryptsetup", "libtss2-esys-3.0.2-0t64", "libtss2-mu-4.0.1-0t64", "libtss2-rc0t64"],
@@ -86,6 +86,7 @@ export const dependenciesOf = (file: string, fields: readonly string[]): readonl
       .filter((name) => name !== ""),
   );
 
+/** Finds the file of a package in the folder; throws where it is missing. */
 export const packageFile = async (folder: string, name: string): Promise<string> => {
   const file = (await readdir(folder)).find((each) => each.startsWith(`${name}_`));
   if (file === undefined) throw new Error(`${folder} holds no package ${name}`);

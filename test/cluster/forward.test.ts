@@ -1,4 +1,4 @@
-// Tests the ways of a command when the deciding box does not answer.
+// Tests the ways of a command when the leading voter does not answer.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { AmbiguousOutcome, StoreUnavailable } from "../../cluster/index.ts";

@@ -1,4 +1,4 @@
-// Tests the fire: the deciding box is gone, its backup is not. A new box restores the ledger from the backup, and one that survived, cut
+// Tests the fire: the voter is gone, its backup is not. A new box restores the ledger from the backup, and one that survived, cut
 // off, returns with what it did alone.
 import assert from "node:assert/strict";
 import { join } from "node:path";

@@ -127,7 +127,7 @@ export async function release(box: TestBox, card = "C0FFEE"): Promise<void> {
   await printAll(box);
 }
 
-/** Signs in repeatedly, as users do while a deciding box is replaced and the terminal asks to try again. */
+/** Signs in repeatedly, as users do while the leading voter is replaced and the terminal asks to try again. */
 export async function insist(box: TestBox, card = "C0FFEE"): Promise<void> {
   await until("the terminal to take the card", async () => {
     if (/Hold up your card/.test(await screen(box))) await hold(box, card);

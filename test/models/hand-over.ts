@@ -1,7 +1,7 @@
 // Model of the hand-over of a job's document: one job at its spool box, two other boxes that may release it, cuts, crashes, one box that is
 // declared dead. Promised: a job released once comes out once, and what came out is charged or in suspense.
 //
-// With a second copy at box c the deciding box is asked first, then the spool box; the copy is printed only where that one does not answer,
+// With a second copy at box c the executor is asked first, then the spool box; the copy is printed only where that one does not answer,
 // or where c itself is cut off. It is unknown then whether it came out elsewhere, too: so only a person may ask for that, and each print is
 // charged for itself. None undoes another.
 import type { Model } from "./explore.ts";

@@ -35,7 +35,7 @@ const cut =
   };
 
 const planned = async (_: Site, { box }: PlannedFault): Promise<number> => box;
-/** The box that decides now; while they elect, the planned one. */
+/** Finds the leading voter; during an election, the planned one. */
 const deciding = async (site: Site, { box }: PlannedFault): Promise<number> => (await site.deciding()) ?? box;
 
 function* others(site: Site, box: number): Generator<number> {

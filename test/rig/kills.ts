@@ -1,4 +1,4 @@
-// npm run soak -- --kills N: kills the deciding box again and again, and measures each time how long no money moves at the others.
+// npm run soak -- --kills N: kills the leading voter again and again, and measures each time how long no money moves at the others.
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import type { Chance } from "../sim/random.ts";
 import type { Movement } from "./history.ts";

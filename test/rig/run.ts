@@ -1,6 +1,6 @@
 // npm run soak -- [--minutes N] [--seed S] [--boxes N] [--links namespaces|proxies] [--logs DIR]: real boxes, users and faults; exits 1
 // when anything was violated. The seed draws the same plan again. `--planted [NAME]`: mistakes are built in, and each must be found.
-// `--kills N`: instead of all faults, the deciding box is killed so often, and it is measured how long money stands still. `--store N`: the
+// `--kills N`: instead of all faults, the leading voter is killed so often, and it is measured how long no money moves. `--store N`: the
 // changes of so many jobs are written to an etcd, whose file must not grow (`test/rig/store-soak.ts`).
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -18,7 +18,7 @@ import { soakStore } from "./store-soak.ts";
 
 /** The first ones tell what happened. */
 const mostTold = 40;
-/** Money moves again so soon after the box that decides was killed. */
+/** Longest time until money moves again after the leading voter was killed. */
 const boundMs = 5_000;
 
 const { values, positionals } = parseArgs({

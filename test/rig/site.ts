@@ -119,7 +119,7 @@ export class Site implements AsyncDisposable {
     return view?.linked !== true || (view.boxes.find(({ here }) => here)?.undrained ?? 0) > 0;
   }
 
-  /** The box that decides, as those that run say. */
+  /** Finds the leading voter, as the running boxes report it. */
   async deciding(): Promise<number | undefined> {
     for (const [i, { box }] of this.stations.entries()) {
       if (!box) continue;

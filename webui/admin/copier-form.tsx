@@ -1,4 +1,4 @@
-// Form for a copier: where it stands, and how it is counted. The maker's profile is proposed by the machine itself.
+// Form for a copier: its location, and how it is counted. The maker's profile is proposed by the machine itself.
 import { Button, Group, NativeSelect, Stack, TextInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
@@ -112,7 +112,7 @@ function Place({ draft, put }: PartProps) {
   const { data: terminals = [] } = useQuery(terminalsAsked);
   const { data: { boxes = [] } = {} } = useQuery(copiersAsked);
   const box = draft.box || (boxes.find(({ here }) => here)?.id ?? "");
-  // Its box has left the cluster.
+  // The copier's box has left the cluster.
   const isLost = boxes.length > 0 && !boxes.some(({ id }) => id === box);
   return (
     <>

@@ -1,4 +1,4 @@
-// Trial copies: somebody makes three, and what was counted stands beside it; then whether the copier can be locked.
+// Trial copies: the operator makes three and sees what was counted; then a test of whether the copier can be locked.
 import { Alert, Button, Group, Stack, Text } from "@mantine/core";
 import { IconCopy, IconLock } from "@tabler/icons-react";
 import type { CopierView } from "../../daemon/api/contract/copiers.ts";

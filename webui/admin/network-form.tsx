@@ -11,7 +11,7 @@ import { useWords } from "../shared/words.tsx";
 
 const listOf = (typed: string): string[] => typed.split(/[\s,;]+/).filter((each) => each !== "");
 
-/** Field of one line for addresses, which nobody's keyboard corrects. */
+/** Field of one line for addresses, without automatic correction. */
 const text = (label: string, value: string, set: (value: string) => void, description?: string) => (
   <TextInput
     label={label}
@@ -117,7 +117,7 @@ export function NetworkForm({ network }: { readonly network: NetworkView }) {
   );
 }
 
-/** With the page to open at the new address, where there is one. */
+/** Confirms the change, with a link to the page to open at the new address, where there is one. */
 function Applied({ page, isFixed }: { readonly page: string | undefined; readonly isFixed: boolean }) {
   const { say } = useWords();
   if (page === undefined) return <Text role="status">{say("network.applied")}</Text>;

@@ -1,4 +1,4 @@
-// Scans of the user: downloaded, mailed or saved in their folder; and those of nobody that may be theirs.
+// Scans of the user: downloaded, mailed or saved in their folder; and unclaimed ones that may be theirs.
 import { Button, Card, Group, Stack, Text, Title } from "@mantine/core";
 import { IconDownload, IconFolder, IconMail, IconScan } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";

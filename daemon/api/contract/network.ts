@@ -58,7 +58,7 @@ export const networkRoutes = routes({
       fixed: z
         .strictObject({ address: host, prefix: z.int(), gateway: host.exactOptional(), vlan: z.int().exactOptional() })
         .exactOptional(),
-      /** With a fixed address or with DHCP. */
+      /** VLAN id, with a fixed address or with DHCP. */
       vlan: z.int().exactOptional(),
       nameServers: z.array(host).max(16),
       timeServers: z.array(host).max(16),

@@ -1,4 +1,4 @@
-// Judges how wide a network is that somebody types.
+// Judges the width of a network that an operator types.
 
 /** Wider than this is no organisation's network, but everybody's. */
 const widest = { v4: 8, v6: 32 } as const;

@@ -8,7 +8,7 @@ const document = ["application/octet-stream"] as const;
 
 export const windowsQueue = z
   .object({
-    /** Its name on the server. */
+    /** Name on the server. */
     name: z.string(),
     port: z.string(),
     driver: z.string(),

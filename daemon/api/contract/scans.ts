@@ -49,7 +49,7 @@ const scanView = z
     at: time,
     bytes: z.int(),
     pages: z.int().exactOptional(),
-    /** Its end is missing. */
+    /** The scan's end is missing. */
     cut: z.literal(true).exactOptional(),
     to: target.exactOptional(),
     /** Recipient, where it is sent as an Internet fax. */

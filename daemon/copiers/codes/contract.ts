@@ -5,7 +5,7 @@ import type { CounterName } from "../counts.ts";
 export interface CopierCode {
   /** Eight digits. */
   readonly code: string;
-  /** Its first seven, which no other user has, and seven of their own: for makers that ask for both. */
+  /** First seven digits of `code`, which no other user has; `pin` is seven other digits. Both are for makers that ask for both. */
   readonly id: string;
   readonly pin: string;
 }
@@ -20,7 +20,7 @@ export interface CodeMaker {
   /** Name in commands and records. */
   readonly name: string;
   readonly title: string;
-  /** Its panel asks for `id` and `pin`, not for `code`. */
+  /** The copier's panel asks for `id` and `pin`, not for `code`. */
   readonly asksPin?: true;
   /** Rows of the list, its heads first. */
   readonly list: (people: readonly CodedPerson[]) => readonly (readonly string[])[];

@@ -12,7 +12,7 @@ interface MakerBase {
   readonly objects: string;
   /** Time by which its counters may lag behind the paper. */
   readonly lateMs: number;
-  /** Its counters know no functions: what is printed there moves them, too. */
+  /** The counters know no functions: what is printed there moves them, too. */
   readonly countsPrints?: true;
 }
 

@@ -10,7 +10,9 @@ import { xerox } from "./xerox.ts";
 
 export const makers: readonly Maker[] = [canon, hp, konicaMinolta, kyocera, ricoh, xerox, standard];
 
+/** Finds a maker's profile by name; an unknown name gives the standard counter. */
 export const makerNamed = (name: string | undefined): Maker => makers.find((maker) => maker.name === name) ?? standard;
 
+/** Finds the maker's profile that fits a sysObjectID, or else the standard counter. */
 export const makerOfObjects = (objectId: string): Maker =>
   makers.find(({ objects }) => `${objectId}.`.startsWith(`${objects}.`)) ?? standard;

@@ -7,10 +7,10 @@ export interface CopierMeter {
   read(signal: AbortSignal): Promise<Counts>;
   /** Opens these functions and closes the others; none: all are closed. Absent: it cannot be locked. */
   open?(functions: ReadonlySet<CopierFunction>, signal: AbortSignal): Promise<void>;
-  /** Interval of looks while somebody copies. */
+  /** Interval of looks while a user copies. */
   readonly lookMs: number;
   /** Time by which its counters may lag behind the paper. */
   readonly lateMs: number;
-  /** Its counters know no functions: what is printed there moves them, too. */
+  /** The counters know no functions: what is printed there moves them, too. */
   readonly countsPrints?: true;
 }

@@ -14,6 +14,7 @@ const objectId = "1.3.6.1.2.1.1.2";
 
 type CounterPlaces = ReadonlyMap<MakerCounter, readonly string[]>;
 
+/** Creates the meter of the copier at an address. A reading fails where the copier has none of the maker's counters. */
 export function snmpMeter(address: string, maker: Maker, deps: SnmpDeps): CopierMeter {
   let places: CounterPlaces | undefined;
   return {
@@ -47,7 +48,7 @@ async function placesOf(line: SnmpLine, maker: Maker): Promise<CounterPlaces> {
   const names = [...rows].flatMap(([index, [name]]) => (name instanceof Uint8Array ? [[index, text.decode(name).trim()] as const] : []));
   return new Map(
     (Object.entries(maker.named) as [MakerCounter, RegExp][]).flatMap(([counter, pattern]) => {
-      // A name that stands there twice is one counter.
+      // A name that appears twice is one counter.
       const found = new Map(names.filter(([, name]) => pattern.test(name)).map(([index, name]) => [name, index]));
       return found.size === 0 ? [] : [[counter, [...found.values()].map((index) => `${maker.table.values}.${index}`)] as const];
     }),

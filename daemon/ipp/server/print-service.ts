@@ -61,7 +61,7 @@ export interface OperatorService {
   change(queue: Queue, change: QueueChange, by: Actor): Promise<Queue | Refusal>;
   /** Asks its printers anew what they can do. */
   askPrinters(queue: Queue): void;
-  /** Its jobs that have ended are told of no more. */
+  /** Stops reporting the queue's jobs that have ended. */
   forget(queue: Queue): void;
   /** A job that waits for its printer has it next, or right after another one. False: it does not wait for one. */
   next(job: JobId, after?: JobId): boolean;

@@ -22,6 +22,7 @@ export function setApprovalRule(command: Command<"set-approval-rule">, view: Vie
   return rule;
 }
 
+/** Adds an act to those that wait for approval. A repeated request gets the same act; a full list refuses it. */
 export function askApproval(command: Command<"ask-approval">, view: View, { at }: Stamp): LargeAct | Refusal {
   const asked = own(view, command.act.id);
   if (asked) return asked;
@@ -34,6 +35,7 @@ export function askApproval(command: Command<"ask-approval">, view: View, { at }
   return act;
 }
 
+/** Approves or refuses an act that waits. The administrator who asked can refuse it, but not approve it. */
 export function judgeAct(command: Command<"judge-act">, view: View, { at }: Stamp): LargeAct | Refusal {
   const act = own(view, command.act);
   if (!act || !isAwaited(act, at)) return refuse("no-such-thing", { kind: "large-act", name: command.act });
@@ -60,6 +62,7 @@ function makerOf(view: View, actor: string): string {
   return maker;
 }
 
+/** Marks an approved act as done or failed, where the report comes from the box that keeps it. */
 export function endAct({ act: id, box, failed }: Command<"end-act">, view: View): { done: true } {
   const act = own(view, id);
   if (act?.state === "approved" && act.box === box)

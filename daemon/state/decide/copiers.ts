@@ -36,6 +36,7 @@ export function setCopier(command: Command<"set-copier">, view: View, { box }: S
   return saved;
 }
 
+/** Removes a copier from the state; refuses an unknown one. */
 export function removeCopier(command: Command<"remove-copier">, view: View): { done: true } | Refusal {
   if (!view.get(keys.copier(command.copier))) return unknown("copier", command.copier);
   view.delete(keys.copier(command.copier));

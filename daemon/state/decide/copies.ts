@@ -31,12 +31,13 @@ import { settlingOf } from "./settle.ts";
 /** More than a copier makes between two looks at its counters: a number beyond is no count. */
 const mostCopied = 100_000;
 
+/** Charges counted pages as far as the credit covers them, and writes their row of the ledger, once for each `job`. */
 export function bookCopies(command: Command<"book-copies">, view: View, _stamp: unknown, past: EarlierRows): CopiesAnswer | Refusal {
   const { job, service, sides, by } = command;
   const count = sides.reduce((sum, each) => sum + each.count, 0);
   if (!sides.every((each) => Number.isSafeInteger(each.count) && each.count >= 0) || count === 0 || count > mostCopied)
     return refuse("bad-input", { field: "pages", detail: "too-many", n: mostCopied });
-  // Told again after an answer that was lost.
+  // The command is repeated after an answer that was lost.
   if (hasEnded(view, job, past)) return { impressions: count, charged: zero, isRepeat: true };
   const copier = copierNamed(view, command.copier);
   const user = command.user === undefined ? undefined : view.get(keys.user(command.user));

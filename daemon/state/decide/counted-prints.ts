@@ -1,4 +1,4 @@
-// Records documents that were printed without a box: in the ledger with their price, which nobody pays.
+// Records documents that were printed without a box: in the ledger with their price, which is not charged.
 import { type CountedPrint, mostCountedAtOnce } from "../../domain/counted-print.ts";
 import { packCounts, type PackedFacts, plainTicket } from "../../domain/document.ts";
 import type { PriceProfile } from "../../domain/price.ts";

@@ -15,7 +15,7 @@ export function refusesLevel(view: View, name: string): Refusal | undefined {
   return levelOfCommand(name) > level ? refuse("upgrade-under-way") : undefined;
 }
 
-/** Every change of a box's record comes through here: how many are at which level is a field, so that one that joins meanwhile is not missed. */
+/** Writes a box's record. Every change comes through here: the count of boxes at each level is a field, so a joining box is not missed. */
 export function putBox(view: View, after: BoxRecord): void {
   const before = view.get(keys.box(after.id));
   const [from, to] = [before && holdsAt(before), holdsAt(after)];

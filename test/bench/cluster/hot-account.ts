@@ -1,4 +1,4 @@
-// Charges one hot account: a department's users release at the same moment, through the deciding box, while three boxes copy the state and
+// Charges one hot account: a department's users release at the same moment, through the leading voter, while three boxes copy the state and
 // the ledger. Beside it the very same transactions sent straight to the etcd of these boxes. Both end once every box has copied them.
 import type { DecidedOutcome, StateStore, Transaction } from "../../../cluster/index.ts";
 import type { Health } from "../../../daemon/boxes/neighbours.ts";

@@ -1,4 +1,4 @@
-// Three real boxes on this machine, each with its etcd: the deciding one, the memory of each, its store.
+// Three real boxes on this machine, each with its etcd: the leading voter, the memory of each, its store.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { openEmbeddedStore, type StateStore } from "../../../cluster/index.ts";

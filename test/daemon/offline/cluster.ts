@@ -1,4 +1,4 @@
-// A deciding box for tests of `daemon/offline/`, and the copies that boxes have of its keys.
+// An executor for tests of `daemon/offline/`, and the copies that boxes have of its keys.
 import { createExecutor, type RevisionChanges } from "../../../cluster/index.ts";
 import { type Account, left } from "../../../daemon/domain/account.ts";
 import type { BoxId, CommandId } from "../../../daemon/domain/ids.ts";

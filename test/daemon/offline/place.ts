@@ -1,4 +1,4 @@
-// A small cluster for tests: a deciding box, and others whose links a test cuts. Real journals on a real disk; time stands until a test
+// A small cluster for tests: an executor, and boxes whose links a test cuts. Real journals on a real disk; time is frozen until a test
 // moves it.
 import { join } from "node:path";
 import type { TestContext } from "node:test";

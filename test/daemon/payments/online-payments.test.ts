@@ -25,7 +25,7 @@ const minuteMs = 60_000;
 
 interface Stage {
   readonly box: FakeBox;
-  /** Boxes that decide over one state. */
+  /** Voters that share one state. */
   readonly boxes: readonly [OnlinePayments, OnlinePayments];
   balance(): number;
   begin(cents: number): Promise<string>;

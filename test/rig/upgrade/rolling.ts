@@ -64,7 +64,7 @@ export async function roll({ boxes, mixedMs, say }: RollingOptions): Promise<Upg
   return { visits: visiting.visits, wrong, logs: site.logs() };
 }
 
-/** The one that decides in the middle: before it the old version decides for the new one, after it perhaps the new one for the old. */
+/** The leading voter goes in the middle: before it the old version decides for the new one, after it perhaps the new one for the old. */
 async function inOrder(site: Site): Promise<number[]> {
   const decides = (await site.deciding()) ?? 0;
   const others = [...site.stations.keys()].filter((i) => i !== decides);

@@ -1,4 +1,4 @@
-// The deciding box: the production executor on a store in memory, reached over links that lose, double and delay messages.
+// The leading voter: the production executor on a store in memory, reached over links that lose, double and delay messages.
 import { AmbiguousOutcome, createExecutor, type Executor, type RevisionChanges, StoreUnavailable } from "../../../cluster/index.ts";
 import { defined } from "../../../daemon/domain/defined.ts";
 import type { BoxId } from "../../../daemon/domain/ids.ts";

@@ -1,4 +1,4 @@
-// Remedies for a box that cannot go on by itself: halted, left without the other main boxes, or removed from its cluster.
+// Remedies for a box that cannot go on by itself: halted, left without the other voters, or removed from its cluster.
 import { Button, Group, Text, TextInput } from "@mantine/core";
 import { useState } from "react";
 import type { ClusterBoxView, ClusterView } from "../../../daemon/api/contract/cluster.ts";
@@ -37,7 +37,7 @@ export function Recovery({ cluster, read }: { readonly cluster: ClusterView; rea
   );
 }
 
-/** Makes this box the only main box, for good. */
+/** Makes this box the only voter, for good. */
 export function Recover({ box, back, restarts }: OwnActProps) {
   const { say } = useWords();
   const [typed, setTyped] = useState("");

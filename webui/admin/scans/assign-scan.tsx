@@ -1,4 +1,4 @@
-// Gives a scan that nobody has claimed to a person.
+// Gives an unclaimed scan to a person.
 import { Button, Group, Stack } from "@mantine/core";
 import { useState } from "react";
 import { useAct } from "../../shared/act.ts";

@@ -1,4 +1,4 @@
-// Form for a scanner: where it stands, and the ways by which its scans come.
+// Form for a scanner: its location, and the ways by which its scans come.
 import { Button, Checkbox, Group, NativeSelect, PasswordInput, Stack, TextInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
