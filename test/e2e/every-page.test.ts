@@ -70,7 +70,8 @@ async function looksGood({ page, accessible, picture }: Window, language: "fr" |
   const text = (await page.locator("body").ariaSnapshot()).replaceAll(/^ *- \/url:.*$|\/api\/v1\/[\w/{}-]+/gm, "");
   const foreign = foreignWords(text, language).filter((words) => words.includes(" ") || !page.url().endsWith("/admin/api"));
   assert.deepEqual(foreign, [], `words of another language on ${page.url()}`);
-  assert.doesNotMatch(text, /\{\w+\}|undefined|NaN|\[object/, `a hole in a sentence on ${page.url()}`);
+  // A format of CUPS has its own holes: `%{media}`.
+  assert.doesNotMatch(text, /(?<!%)\{\w+\}|undefined|NaN|\[object/, `a hole in a sentence on ${page.url()}`);
   assert.notEqual(await page.title(), "ran", `a name ran on ${page.url()}`);
   await page.setViewportSize(sizes.phone);
   await settled(page);

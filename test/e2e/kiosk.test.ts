@@ -245,8 +245,8 @@ test("more than a page of documents, credit for a part of them, and a quiet visi
     await card();
     await page.getByText("0,30 €").nth(7).waitFor();
     await shows(/18 documents à imprimer · page 1 sur 3/, `many-${name}`);
-    const first = page.getByRole("button", { name: /^Fiche de lecture 18\.pdf/ });
-    const [tile, number] = [await first.boundingBox(), await first.getByText("18.pdf", { exact: true }).boundingBox()];
+    const first = page.getByRole("button", { name: /^Fiche de lecture \d+\.pdf/ }).first();
+    const [tile, number] = [await first.boundingBox(), await first.getByText(/^\s*\d+\.pdf$/).boundingBox()];
     assert.ok(tile && number && number.x + number.width <= tile.x + tile.width, "the number that tells the titles apart is in sight");
     await press(/Page suivante/);
     await page.getByRole("heading", { name: /page 2 sur 3/ }).waitFor();
