@@ -21,7 +21,7 @@ export const heavyFiles: Readonly<Record<string, number>> = {
   "test/e2e/demo-school.test.ts": 50,
   "test/e2e/first-run.test.ts": 50,
   "test/e2e/kiosk-outlook.test.ts": 50,
-  "test/e2e/admin-boxes.test.ts": 50,
+  "test/e2e/admin-boxes.test.ts": 90,
   "test/e2e/every-page.test.ts": 50,
   "test/e2e/portal-session.test.ts": 45,
   "test/e2e/admin-integrations.test.ts": 45,
