@@ -64,7 +64,7 @@ const shared: typeof scripts = {
   "group-policy.ps1": { type: "text/plain; charset=utf-8", of: (installed) => powershell(installed, true) },
 };
 
-/** Adds the routes under `/add/`: installers of a personal queue, found by its token, and of a shared queue. */
+/** Adds the routes under `/add/`: installers of a personal queue, reached by its token, and of a shared queue. */
 export function addInstallers(app: FastifyInstance, deps: Deps, languageFor: (request: FastifyRequest) => Language): void {
   app.get<{ Params: { queue: string; token: string; file: string } }>("/add/:queue/:token/:file", async (request, reply) => {
     const { queue, token, file } = request.params;
