@@ -14,7 +14,7 @@ export const emptyLine: Line = { text: "", at: 0, spoilt: false };
 export const mostCharacters = 128;
 
 /** A reader writes its line at once; at 1200 baud, the slowest in use, 128 characters take 1.1 s, but never a pause of this length.
- *  What lies longer is noise or the beginning of a card pulled away, and must not be joined to the next one. */
+ *  Older text is noise or the beginning of a card pulled away, and must not be joined to the next one. */
 export const silenceMs = 500;
 
 const [lineFeed, carriageReturn, startOfText, endOfText] = [0x0a, 0x0d, 0x02, 0x03];

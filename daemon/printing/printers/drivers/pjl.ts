@@ -25,7 +25,7 @@ export type Category = "ID" | "CONFIG" | "VARIABLES" | "STATUS" | "PAGECOUNT";
 
 /**
  * Builds INFO questions, which are answered in order, and an echo.
- * What comes before the echo may be left over from others (the manual, "ECHO").
+ * Text before the echo may be left over from others (the manual, "ECHO").
  */
 export const question = (echo: string, ...about: readonly Category[]): string =>
   `${commands(...about.map((category) => `INFO ${category}`), `ECHO ${echo}`)}${uel}`;
