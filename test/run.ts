@@ -17,8 +17,8 @@ import { bringEtcd } from "./setup/etcd.ts";
 /** Simulated lives of a box. `npm run seeds` lives more, until each kind of step has had its crash. */
 const seeds = { whole: 1000, alone: 2000 };
 /** Files outside `e2e/` in one process. A process that takes longer than the others keeps one processor busy at the end. */
-const unitFilesTogether = 18;
-const e2eFilesTogether = 5;
+const unitFilesTogether = 80;
+const e2eFilesTogether = 40;
 /** Processes of tests at a time in a whole run: they wait for disks and timers, and boxes, browsers and printers for each other. */
 const unitConcurrency = 4;
 const e2eConcurrency = 5;

@@ -4,6 +4,7 @@ import { once } from "node:events";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { hostProgram } from "../runner/joined-box.ts";
+import { roomyHeap } from "../runner/test-process.ts";
 import type { HostAct, HostAnswer } from "./box-host.ts";
 import { boxAt, endsWithTests, hallConfig, newDirectory, type TestBox } from "./box-process.ts";
 
@@ -34,7 +35,7 @@ class Host {
   #last = 0;
 
   constructor() {
-    this.#child = spawn(process.execPath, [hostProgram()], { stdio: ["ignore", "ignore", "pipe", "ipc"] });
+    this.#child = spawn(process.execPath, [...roomyHeap, hostProgram()], { stdio: ["ignore", "ignore", "pipe", "ipc"] });
     endsWithTests(this.#child);
     this.#ended = once(this.#child, "exit");
     this.#child.stderr?.setEncoding("utf8").on("data", (text: string) => {

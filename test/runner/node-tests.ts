@@ -1,13 +1,11 @@
-// Runs files of node:test in groups and counts honestly: a file that holds no test, or ends before its tests do, has failed.
-import { globSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join, sep } from "node:path";
+// Runs files of node:test in a few processes and counts honestly: a file that holds no test, or ends before its tests do, has failed.
+import { globSync } from "node:fs";
+import { sep } from "node:path";
 import { systemClock } from "../../daemon/runtime/clock.ts";
-import { type ProcessEnd, run } from "./child.ts";
-import { groupFiles } from "./groups.ts";
-import { type TestRecord, recordVariable } from "./record.ts";
-import { groupReport } from "./report.ts";
-import { type FileResult, fileResults } from "./results.ts";
+import { fileReport } from "./report.ts";
+import { type FileResult, fileResult } from "./results.ts";
+import { type FileRun, TestProcess } from "./test-process.ts";
+import { heavyFirst } from "./weights.ts";
 
 export interface TestOptions {
   /** Processes at a time; two where none is named. */
@@ -17,14 +15,14 @@ export interface TestOptions {
   /** Time at which all of it has to be over, by the monotonic clock. */
   readonly endAt?: number;
   readonly env?: Readonly<Record<string, string>>;
-  /** Time limit for one process of tests; absent: half an hour. */
+  /** Time limit for one file; absent: half an hour. */
   readonly longestMs?: number;
-  /** Given a report on each group of files. */
+  /** Given a report on each file. */
   readonly show?: (text: string) => void;
 }
 
-/** Time limit for one test. The same machine is three times slower on some days, and a test that hangs hangs for ever. */
-const testTimeoutMs = 180_000;
+/** Some files wait for minutes, test after test. */
+const usuallyLongestMs = 30 * 60_000;
 
 export function testFiles(root: string, pattern: string, except: string | undefined, filters: readonly string[]): string[] {
   const all = globSync(pattern, { cwd: root }).map((path) => path.split(sep).join("/"));
@@ -33,51 +31,49 @@ export function testFiles(root: string, pattern: string, except: string | undefi
 }
 
 export async function runTests(root: string, files: readonly string[], options: TestOptions = {}): Promise<readonly FileResult[]> {
-  const scratch = mkdtempSync(join(tmpdir(), "quoin-tests-"));
-  const waiting = groupFiles(files, options.filesTogether ?? 1);
+  const { concurrency = 2, filesTogether = 1, endAt = Number.POSITIVE_INFINITY, longestMs = usuallyLongestMs, env = {}, show } = options;
+  const waiting = heavyFirst(files);
   const results = new Map<string, FileResult>();
-  const work = async (lane: number): Promise<void> => {
-    for (let group = waiting.shift(); group !== undefined; group = waiting.shift()) {
-      const ended = await runGroup(root, group, join(scratch, `${lane}.jsonl`), options);
-      // One file may have ended the process of all: each that did not come to its end is run again in a process of its own.
-      if (group.length > 1) waiting.unshift(...ended.filter(({ isComplete }) => !isComplete).map(({ file }) => [file]));
-      for (const result of ended) results.set(result.file, result);
+  const timeLeft = (): number => Math.min(endAt - systemClock.monotonic(), longestMs);
+  const resultOf = ({ file, records, end }: FileRun): FileResult => fileResult(file, records, end);
+  const count = (ran: FileRun): void => {
+    results.set(ran.file, resultOf(ran));
+    show?.(fileReport(resultOf(ran), ran.records, ran.end.output));
+  };
+
+  const runAlone = async (file: string): Promise<void> => {
+    if (timeLeft() <= 0) return count({ file, records: [], end: { code: 1, output: "", late: true } });
+    const tests = new TestProcess(root, env);
+    const ran = await tests.run(file, timeLeft());
+    const end = await tests.end();
+    count({ ...ran, end: { ...end, output: ran.end.output + end.output } });
+  };
+
+  /** Runs waiting files in one process, until one fails there: its leftovers would disturb the next. Answers the files to run again alone. */
+  const runTogether = async (): Promise<readonly string[]> => {
+    const tests = new TestProcess(root, env);
+    const begun: string[] = [];
+    for (let file = waiting.shift(); file !== undefined; file = waiting.shift()) {
+      begun.push(file);
+      const ran = await tests.run(file, timeLeft());
+      const { isComplete, failures } = resultOf(ran);
+      if (isComplete) count(ran);
+      if (failures.length > 0) {
+        await tests.end();
+        // An error that no test owns may be a late one of the file before.
+        return isComplete ? [] : begun.slice(-2);
+      }
+      if (begun.length === filesTogether) break;
+    }
+    return (await tests.end()).code === 0 ? [] : begun.slice(-1);
+  };
+
+  const work = async (): Promise<void> => {
+    while (waiting.length > 0) {
+      const isShared = filesTogether > 1 && timeLeft() > 0;
+      for (const file of isShared ? await runTogether() : waiting.splice(0, 1)) await runAlone(file);
     }
   };
-  try {
-    await Promise.all(Array.from({ length: options.concurrency ?? 2 }, (_, lane) => work(lane)));
-  } finally {
-    rmSync(scratch, { recursive: true, force: true });
-  }
+  await Promise.all(Array.from({ length: concurrency }, work));
   return files.flatMap((file) => results.get(file) ?? []);
-}
-
-async function runGroup(root: string, group: readonly string[], record: string, options: TestOptions): Promise<readonly FileResult[]> {
-  const { endAt = Number.POSITIVE_INFINITY, longestMs = usuallyLongestMs, env, show } = options;
-  const timeoutMs = Math.min(endAt - systemClock.monotonic(), longestMs);
-  const reporter = [`--test-reporter=${join(import.meta.dirname, "record.ts")}`, "--test-reporter-destination=stdout"];
-  const args = [`--test-timeout=${testTimeoutMs}`, ...reporter, join(import.meta.dirname, "files-child.ts"), ...group];
-  rmSync(record, { force: true });
-  const ended: ProcessEnd =
-    timeoutMs <= 0
-      ? { code: 1, output: "", late: true }
-      : await run(process.execPath, args, { cwd: root, timeoutMs, env: { ...env, [recordVariable]: record } });
-  const lines = recordLines(record);
-  const results = fileResults(group, lines, ended);
-  show?.(groupReport(results, lines, ended.output));
-  return results;
-}
-
-/** Some tests of one process wait for minutes, one after the other. */
-const usuallyLongestMs = 30 * 60_000;
-
-function recordLines(file: string): TestRecord[] {
-  try {
-    return readFileSync(file, "utf8")
-      .split("\n")
-      .filter((line) => line !== "")
-      .map((line) => JSON.parse(line) as TestRecord);
-  } catch {
-    return []; // it never began; fileResults() calls every file failed
-  }
 }

@@ -1,11 +1,8 @@
-// A test reporter: writes a JSON line to the file named in QUOIN_TEST_RECORD for each test that ended, at once, so that nothing is lost
-// when the process dies.
-import { appendFileSync, readFileSync } from "node:fs";
+// A test reporter: sends the parent process a record of each test that ended, at once, so that nothing is lost when the process dies.
+import { readFileSync } from "node:fs";
 import type { TestEvent } from "node:test/reporters";
 import { inspect } from "node:util";
 import { systemClock } from "../../daemon/runtime/clock.ts";
-
-export const recordVariable = "QUOIN_TEST_RECORD";
 
 export type TestRecord =
   | {
@@ -18,8 +15,8 @@ export type TestRecord =
       /** The failure in full, with its stack. */
       readonly error?: string;
     }
-  /** A file whose tests have all ended. `processorMs`: of the process and of what it started. */
-  | { readonly kind: "file"; readonly file: string; readonly ms: number; readonly processorMs: number };
+  /** A file whose tests have all ended. `processorMs`: of the process and of what it started. `code`: the process would end with it. */
+  | { readonly kind: "file"; readonly file: string; readonly ms: number; readonly processorMs: number; readonly code: number };
 
 /** Ticks of Linux's accounting a second, on every processor that Quoin runs on. */
 const ticksPerSecond = 100;
@@ -33,8 +30,7 @@ function processorMs(): number {
 }
 
 export default async function* record(events: AsyncIterable<TestEvent>): AsyncGenerator<string> {
-  const path = process.env[recordVariable] ?? "/dev/null";
-  const write = (line: TestRecord): void => appendFileSync(path, `${JSON.stringify(line)}\n`);
+  const write = (line: TestRecord): void => void process.send?.(line);
   /** By number of the test or suite. */
   const fileOf = new Map<number, string>();
   let last = { ms: 0, processorMs: 0 };
@@ -46,7 +42,8 @@ export default async function* record(events: AsyncIterable<TestEvent>): AsyncGe
     if (line !== undefined) write(line);
     if (event.nesting === 0 && (type === "test:pass" || type === "test:fail")) {
       const now = { ms: systemClock.monotonic(), processorMs: processorMs() };
-      write({ kind: "file", file, ms: now.ms - last.ms, processorMs: now.processorMs - last.processorMs });
+      const code = Number(process.exitCode ?? 0);
+      write({ kind: "file", file, ms: now.ms - last.ms, processorMs: now.processorMs - last.processorMs, code });
       last = now;
     }
   }

@@ -26,28 +26,21 @@ export function totals(results: readonly FileResult[]): Totals {
   return { passed: sum("passed"), failed: failures.length, skipped: sum("skipped"), failures };
 }
 
-/** Results of the files of one process, from their records and the end of the process. */
-export function fileResults(
-  files: readonly string[],
-  lines: readonly TestRecord[],
-  { code, late }: Omit<ProcessEnd, "output">,
-): FileResult[] {
-  const complete = new Set(lines.filter((line) => line.kind === "file").map(({ file }) => file));
-  const tests = lines.filter((line) => line.kind === "test");
-  const isFaulty = code !== 0 && !tests.some(({ end }) => end === "failed");
-  return files.map((file) => {
-    const own = tests.filter((test) => test.file === file);
-    const count = (end: string): number => own.filter((test) => test.end === end).length;
-    const failures = own
-      .filter(({ end }) => end === "failed")
-      .map(({ name, why }) => [...new Set([file, name, ...(why ? [why] : [])])].join(": "));
-    const isComplete = complete.has(file) && own.length > 0 && !isFaulty;
-    if (failures.length === 0) {
-      if (late && !isComplete) failures.push(`${file}: the time was over before its tests were`);
-      else if (own.length === 0) failures.push(`${file}: it holds no test, or ended before telling of one`);
-      else if (!complete.has(file)) failures.push(`${file}: it ended before its tests did`);
-      else if (isFaulty) failures.push(`${file}: its process ended with code ${code}, and no test says why`);
-    }
-    return { file, passed: count("passed"), skipped: count("skipped"), failures, isComplete };
-  });
+/** Result of a file, from its records and the state in which it left its process. */
+export function fileResult(file: string, records: readonly TestRecord[], { code, late }: Omit<ProcessEnd, "output">): FileResult {
+  const hasEnded = records.some(({ kind }) => kind === "file");
+  const tests = records.filter((record) => record.kind === "test");
+  const count = (end: string): number => tests.filter((test) => test.end === end).length;
+  const failures = tests
+    .filter(({ end }) => end === "failed")
+    .map(({ name, why }) => [...new Set([file, name, ...(why ? [why] : [])])].join(": "));
+  const isFaulty = code !== 0 && failures.length === 0;
+  const isComplete = hasEnded && tests.length > 0 && !isFaulty;
+  if (failures.length === 0) {
+    if (late && !isComplete) failures.push(`${file}: the time was over before its tests were`);
+    else if (tests.length === 0) failures.push(`${file}: it holds no test, or ended before telling of one`);
+    else if (!hasEnded) failures.push(`${file}: it ended before its tests did`);
+    else if (isFaulty) failures.push(`${file}: its process ended with code ${code}, and no test says why`);
+  }
+  return { file, passed: count("passed"), skipped: count("skipped"), failures, isComplete };
 }

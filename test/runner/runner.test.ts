@@ -6,10 +6,10 @@ import { systemClock } from "../../daemon/runtime/clock.ts";
 import { scratchTree } from "../architecture/scratch.ts";
 import { run } from "./child.ts";
 import { closingLines } from "./closing.ts";
-import { groupFiles } from "./groups.ts";
 import { runTests, testFiles } from "./node-tests.ts";
-import { fileResults, totals } from "./results.ts";
+import { fileResult, totals } from "./results.ts";
 import { repeatFailed } from "./second-run.ts";
+import { heavyFirst } from "./weights.ts";
 
 const outcome = async (...args: Parameters<typeof runTests>) => totals(await runTests(...args));
 
@@ -62,7 +62,7 @@ test("when the time is over nothing begins, and says so", async (t) => {
   assert.deepEqual([passed, failures], [0, ["test/passes.test.ts: the time was over before its tests were"]]);
 });
 
-test("files share a process and each is counted by itself; where one ends it for all, the others run again alone", async (t) => {
+test("files share a process and each is counted by itself; where one ends it, the others go on in a new one", async (t) => {
   const many = Object.fromEntries(Array.from({ length: 18 }, (_, i) => [`test/many/${i + 10}.test.ts`, tellsProcess]));
   const root = scratchTree(t, { ...many, "test/many/15.test.ts": `${begin}test("leaves", () => process.exit(0));\n` });
   const results = await runTests(root, Object.keys(many), { filesTogether: 12 });
@@ -72,18 +72,33 @@ test("files share a process and each is counted by itself; where one ends it for
   );
   assert.equal(totals(results).passed, 17);
   const processes = readdirSync(root).filter((name) => name.startsWith("process-"));
-  assert.ok(processes.length < 17, `${processes.length} processes`);
+  assert.ok(processes.length <= 5, `${processes.length} processes`);
+});
+
+test("a file that fails leaves its process to no other file", async (t) => {
+  const fails = `${tellsProcess}test("bad", () => { throw new Error("boom"); });\n`;
+  const root = scratchTree(t, { "a.test.ts": tellsProcess, "b.test.ts": fails, "c.test.ts": tellsProcess });
+  const { passed, failures } = await outcome(root, ["a.test.ts", "b.test.ts", "c.test.ts"], { filesTogether: 3, concurrency: 1 });
+  assert.deepEqual([passed, failures], [3, ["b.test.ts: bad: boom"]]);
+  assert.equal(readdirSync(root).filter((name) => name.startsWith("process-")).length, 2);
+});
+
+test("an error after the end of a test fails its own file, not the next one in the process", async (t) => {
+  const root = scratchTree(t, {
+    "late.test.ts": `${begin}test("one", () => void setTimeout(() => { throw new Error("late"); }, 100));\n`,
+    "next.test.ts": `${begin}test("one", () => new Promise((resolve) => setTimeout(resolve, 200)));\n`,
+  });
+  const { failures } = await outcome(root, ["late.test.ts", "next.test.ts"], { filesTogether: 2, concurrency: 1 });
+  assert.deepEqual(failures, ["late.test.ts: its process ended with code 1, and no test says why"]);
 });
 
 test("a process that ends badly without any test saying so has failed", () => {
-  const lines = [
+  const records = [
     { kind: "test", file: "a", name: "one", end: "passed" },
-    { kind: "file", file: "a", ms: 1, processorMs: 1 },
+    { kind: "file", file: "a", ms: 1, processorMs: 1, code: 0 },
   ] as const;
-  const told = (names: readonly string[], code: number) => totals(fileResults(names, lines, { code, late: false })).failures;
-  assert.deepEqual(told(["a"], 0), []);
-  assert.deepEqual(told(["a"], 7), ["a: its process ended with code 7, and no test says why"]);
-  assert.deepEqual(told(["a", "b"], 0), ["b: it holds no test, or ended before telling of one"]);
+  assert.deepEqual(fileResult("a", records, { code: 0, late: false }).failures, []);
+  assert.deepEqual(fileResult("a", records, { code: 7, late: false }).failures, ["a: its process ended with code 7, and no test says why"]);
 });
 
 test("a failed file is run again alone: what passes then is named, what fails again has failed", async () => {
@@ -98,15 +113,8 @@ test("a failed file is run again alone: what passes then is named, what fails ag
   assert.deepEqual(totals(results), { passed: 5, failed: 1, skipped: 0, failures: ["c: still wrong"] });
 });
 
-test("heavy files begin first and alone, and the last of the others in small groups", () => {
-  const names = (folder: string, count: number) => Array.from({ length: count }, (_, i) => `${folder}/${i}`);
-  const [first, ...more] = groupFiles([...names("a", 80), ...names("b", 17)], 12, { "b/3": 20 });
-  assert.deepEqual(first, ["b/3"]);
-  assert.deepEqual(
-    more.map((group) => group.length),
-    [10, 9, 8, 7, 7, 6, 5, 5, 4, 4, 4, 3, 3, 3, 2, 2, 2, 2, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1],
-  );
-  assert.deepEqual(groupFiles(["a/1", "a/2"], 12, {}), [["a/1"], ["a/2"]]);
+test("heavy files begin first, and the others keep their order", () => {
+  assert.deepEqual(heavyFirst(["a", "b", "c", "d"], { b: 20, d: 90 }), ["d", "b", "a", "c"]);
 });
 
 test("files are chosen by part of their path; unit leaves out e2e; no file at all is a failure", async (t) => {

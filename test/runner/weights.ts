@@ -1,6 +1,7 @@
-// Seconds that heavy test files take beside others: they begin first, each in a process of its own. The output of a run has the time of each
-// file.
-export const heavyFiles: Readonly<Record<string, number>> = {
+// Order of test files: heavy ones begin first, so that the processors end together.
+
+/** Seconds that heavy files take beside others. The output of a run has the time of each file. */
+const heavyFiles: Readonly<Record<string, number>> = {
   "test/e2e/kiosk.test.ts": 150,
   "test/e2e/print-server.test.ts": 135,
   "test/e2e/printers.test.ts": 110,
@@ -39,3 +40,7 @@ export const heavyFiles: Readonly<Record<string, number>> = {
   "test/daemon/printing/documents/convert/conversion.test.ts": 20,
   "test/daemon/ipp/suites.test.ts": 20,
 };
+
+/** The light files keep their order. */
+export const heavyFirst = (files: readonly string[], seconds = heavyFiles): string[] =>
+  files.toSorted((one, other) => (seconds[other] ?? 0) - (seconds[one] ?? 0));
