@@ -4,19 +4,20 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { workbook } from "../fixtures/workbook.ts";
+import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { consoleAt, open } from "./console.ts";
-import { hall } from "./hall.ts";
+import { hall, sharedHall } from "./hall.ts";
 // biome-ignore lint/correctness/useImportExtensions: what runs in a page is JavaScript, its types beside it
 import { draggedFile } from "./in-page.mjs";
+import { sharedConsole } from "./shared-console.ts";
 
 const skip = needs("chromium-headless-shell");
+const shared = sharedHall();
+const consoleOn = sharedConsole(shared);
 
-test("a pasted list is shown before it counts, and one press undoes it; a dropped file is read, too", { skip, timeout }, async (t) => {
-  const { box } = await hall(t);
-  const { page, picture, accessible } = await consoleAt(t, box);
-  await open(page, "Personnes");
+test("a pasted list is shown before it counts, and one press undoes it; a dropped file is read, too", { skip, timeout }, async () => {
+  const { page, picture, accessible } = await consoleOn("/admin/accounts");
   await page.getByRole("button", { name: "Importer une liste" }).click();
   const list = [
     "Identifiant\tNom\tPrénom\tClasse\tBadge",
@@ -46,26 +47,25 @@ test("a pasted list is shown before it counts, and one press undoes it; a droppe
   await page.getByRole("link", { name: "Léa Morel" }).waitFor();
 });
 
-test("one panel adds a person with card, code and credit, and goes on where a card was refused", { skip, timeout }, async (t) => {
-  const { box } = await hall(t);
-  await box.quoin("user", "add", "karim");
-  await box.quoin("card", "add", "karim", "04A1B2");
-  const { page, picture, accessible } = await consoleAt(t, box);
-  await open(page, "Personnes");
+test("one panel adds a person with card, code and credit, and goes on where a card was refused", { skip, timeout }, async () => {
+  const { box } = await shared();
+  await box.quoin("user", "add", "samir");
+  await box.quoin("card", "add", "samir", "04C1D2");
+  const { page, picture, accessible } = await consoleOn("/admin/accounts");
   await page.getByRole("button", { name: "Ajouter un utilisateur" }).click();
-  await page.getByLabel("Identifiant").fill("ines");
-  await page.getByLabel("Numéro de carte").fill("04A1B2");
+  await page.getByLabel("Identifiant").fill("nora");
+  await page.getByLabel("Numéro de carte").fill("04C1D2");
   await page.getByLabel("Code d'impression").fill("73915520");
   await page.getByLabel("Crédit de départ").fill("5,00");
   await picture("admin-add-person");
   await accessible();
   const add = page.getByRole("dialog").getByRole("button", { name: "Ajouter un utilisateur" });
   await add.click();
-  await page.getByText("ines est ajouté. Corrigez le reste, puis continuez.").waitFor();
-  await page.getByLabel("Numéro de carte").fill("04A1B3");
+  await page.getByText("nora est ajouté. Corrigez le reste, puis continuez.").waitFor();
+  await page.getByLabel("Numéro de carte").fill("04C1D3");
   await add.click();
-  await page.getByRole("heading", { name: "ines" }).first().waitFor();
-  const { cards, code, balance } = await box.quoin("user", "show", "ines");
+  await page.getByRole("heading", { name: "nora" }).first().waitFor();
+  const { cards, code, balance } = await box.quoin("user", "show", "nora");
   assert.deepEqual([cards, code, balance], [1, true, 50_000]);
 });
 
@@ -89,15 +89,15 @@ test("the command line takes the same list, and can only look", async (t) => {
   assert.deepEqual(await box.quoin("import", "--undo", last?.id ?? ""), { undone: 1, kept: 0 });
 });
 
-test("prices come from a list of another product, and one press undoes them", { skip, timeout }, async (t) => {
-  const { box } = await hall(t);
-  const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/prices");
+test("prices come from a list of another product, and one press undoes them", { skip, timeout }, async () => {
+  const { box } = await shared();
+  const { page, picture, accessible } = await consoleOn("/admin/prices");
   await page.getByRole("button", { name: "Importer des prix" }).click();
   await page.getByLabel("Ou collez une liste").fill("Copieur\tA4 N&B\tA4 couleur\tA3 N&B\nHall\t0,05\t0,25\t0,10\nCDI\tgratuit\t\t");
   await page.getByRole("button", { name: "Lire la liste" }).click();
   await page.getByText("n'est pas un montant clair").waitFor();
   await picture("admin-import-prices");
-  await accessible();
+  if (isSweep) await accessible();
   await page.getByRole("button", { name: "Importer 1 tarif" }).click();
   await page.getByText("1 tarif importé.").waitFor();
   const prices = async () => (await box.client.call("GET /api/v1/prices", {})).prices.filter(({ name }) => name === "hall");
@@ -110,15 +110,15 @@ test("prices come from a list of another product, and one press undoes them", { 
   assert.deepEqual(await prices(), []);
 });
 
-test("PaperCut's shared accounts become activities with a budget, at the page and by the command line", { skip, timeout }, async (t) => {
-  const { box } = await hall(t);
-  await box.quoin("user", "add", "karim");
-  const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/activities");
+test("PaperCut's shared accounts become activities with a budget, at the page and by the command line", { skip, timeout }, async () => {
+  const { box } = await shared();
+  await box.quoin("user", "add", "malik");
+  const { page, picture, accessible } = await consoleOn("/admin/activities");
   await page.getByRole("button", { name: "Importer des comptes partagés" }).click();
   const list = [
     "Compte\tSous-compte\tActif\tSolde\tLimité\tUtilisateurs",
-    "Physique\t\toui\t120,00\toui\tamelie, karim",
-    "Physique\tLabo 2\toui\t30,50\toui\tkarim, fantome",
+    "Physique\t\toui\t120,00\toui\tamelie, malik",
+    "Physique\tLabo 2\toui\t30,50\toui\tmalik, fantome",
     "Bibliothèque\t\toui\t-12,00\tnon\t",
   ];
   await page.getByLabel("Ou collez une liste").fill(list.join("\n"));
@@ -128,7 +128,7 @@ test("PaperCut's shared accounts become activities with a budget, at the page an
   await picture("admin-import-accounts");
   await page.setViewportSize({ width: 390, height: 844 });
   await picture("admin-import-accounts-phone", true);
-  await accessible();
+  if (isSweep) await accessible();
   await page.getByRole("button", { name: "Importer 3 comptes" }).click();
   await page.getByText("3 ajoutés, 2 personnes rattachées.").waitFor();
   await page.getByRole("link", { name: "Physique / Labo 2" }).waitFor();
@@ -143,9 +143,9 @@ test("PaperCut's shared accounts become activities with a budget, at the page an
   await page.getByRole("link", { name: "Physique / Labo 2" }).waitFor({ state: "detached" });
 
   const file = join(box.data, "accounts.txt");
-  await writeFile(file, "Chess\t\tY\t\t12.50\tY\tkarim\t\t\t\t\n");
+  await writeFile(file, "Chess\t\tY\t\t12.50\tY\tmalik\t\t\t\t\n");
   const looked = await box.quoin("import", file, "--accounts", "department", "--dry-run");
   assert.deepEqual([looked["added"], looked["members"], looked["credit"]], [1, 1, { listed: 125_000, before: 0, after: 125_000 }]);
   await box.quoin("import", file, "--accounts", "department", "--period", "term");
-  assert.equal((await box.quoin("user", "show", "karim"))["department"], "Chess");
+  assert.equal((await box.quoin("user", "show", "malik"))["department"], "Chess");
 });

@@ -3,23 +3,27 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startSmtpServer } from "../fakes/smtp-server.ts";
 import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import { printJob } from "./box-process.ts";
 import { browserTestMs as timeout, savedText } from "./browser.ts";
-import { consoleAt } from "./console.ts";
-import { hall, pricedJobs, printed, release } from "./hall.ts";
+import { pricedJobs, printed, release, sharedHall } from "./hall.ts";
 import { textOnPaper } from "./on-paper.ts";
+import { moveTo, prepared, sharedConsole } from "./shared-console.ts";
 
 const skip = needs("chromium-headless-shell", "pdftoppm");
-
-test("a department's pages stand in the report after a print, and in no other period", { skip, timeout }, async (t) => {
-  const { box } = await hall(t);
+/** Amélie, of Physique, has printed one document. */
+const shared = prepared(sharedHall(), async ({ box }) => {
   await box.client.call("PATCH /api/v1/users/{login}", { params: { login: "amelie" }, body: { department: "Physique" } });
   await printJob(box.ready.ipp, testDocument("Exposé"), "amelie", "Exposé");
   await pricedJobs(box, 1);
   await release(box);
   await printed(box);
-  const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/reports/departments");
+});
+const consoleOn = sharedConsole(shared);
+
+test("a department's pages stand in the report after a print, and in no other period", { skip, timeout }, async () => {
+  const { page, picture, accessible } = await consoleOn("/admin/reports/departments");
   const line = page.getByRole("row", { name: /^Physique/ });
   await line.getByText("33,33 %").waitFor();
   await picture("admin-report");
@@ -34,9 +38,9 @@ test("a department's pages stand in the report after a print, and in no other pe
   await page.getByText("Rien n'a été imprimé sur cette période.").waitFor();
 });
 
-test("a report goes to an address every month, and at once when asked", { skip, timeout }, async (t) => {
+test("a report goes to an address every month, and at once when asked", { skip, timeout }, async () => {
   await using server = await startSmtpServer();
-  const { box } = await hall(t);
+  const { box } = await shared();
   const values = {
     "mail.server": "127.0.0.1",
     "mail.port": String(server.port),
@@ -44,7 +48,7 @@ test("a report goes to an address every month, and at once when asked", { skip, 
     "mail.sender": "print@school.example",
   };
   await box.client.call("PATCH /api/v1/settings", { body: { values } });
-  const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/reports/people");
+  const { page, picture, accessible } = await consoleOn("/admin/reports/people");
   await page.getByRole("combobox", { name: "À", exact: true }).fill("head@school.example");
   await page.keyboard.press("Enter");
   await page.getByRole("button", { name: "Envoyer par e-mail" }).click();
@@ -57,39 +61,34 @@ test("a report goes to an address every month, and at once when asked", { skip, 
   await page.getByText(/Chaque mois · Excel/).waitFor({ state: "detached" });
 });
 
-test("a report leads to the jobs behind a line, and the newer reports show what was printed", { skip, timeout }, async (t) => {
-  const { box } = await hall(t);
-  await box.client.call("PATCH /api/v1/users/{login}", { params: { login: "amelie" }, body: { department: "Physique" } });
-  await printJob(box.ready.ipp, testDocument("Exposé"), "amelie", "Exposé");
-  await pricedJobs(box, 1);
-  await release(box);
-  await printed(box);
-  const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/reports/comparison");
+test("a report leads to the jobs behind a line, and the newer reports show what was printed", { skip, timeout }, async () => {
+  const { page, picture, accessible } = await consoleOn("/admin/reports/comparison");
   await page.getByRole("link", { name: "Physique" }).waitFor();
   await picture("report-comparison");
-  await accessible();
+  if (isSweep) await accessible();
   await page.getByRole("link", { name: "Physique" }).click();
   await page.getByText("Exposé").first().waitFor();
   await page.getByText("Seulement : Physique").waitFor();
   await picture("report-jobs");
-  await page.goto(new URL("/admin/reports/formats", box.ready.http).href);
+  await moveTo(page, "/admin/reports/formats");
   // Pages in black and in colour: the figure itself is pressed.
   await page.getByRole("row", { name: /^PDF/ }).getByText("3", { exact: true }).first().click();
   await page.getByText("Seulement : PDF").waitFor();
   await page.getByText("Exposé").first().waitFor();
+  // Neighbours show different texts, so that the table of the report before does not pass for the next.
   const shown = {
     "rarely-used": "hall",
     savings: "Physique",
-    environment: "Physique",
     transactions: "débit",
+    environment: "Physique",
     operations: "hall",
     people: "amelie",
   } as const;
   for (const [report, text] of Object.entries(shown)) {
-    await page.goto(new URL(`/admin/reports/${report}`, box.ready.http).href);
+    await moveTo(page, `/admin/reports/${report}`);
     await page.getByRole("table").getByText(text).first().waitFor();
     await picture(`report-${report}`);
-    await accessible();
+    if (isSweep) await accessible();
   }
   // People who printed at one printer.
   await page.getByRole("combobox", { name: "Seulement pour" }).click();
@@ -97,7 +96,7 @@ test("a report leads to the jobs behind a line, and the newer reports show what 
   await page.getByText("Seulement : hall").waitFor();
   await page.getByRole("table").getByText("amelie").waitFor();
   assert.equal(new URL(page.url()).searchParams.get("printer"), "hall");
-  await page.goto(new URL("/admin/reports/statement?user=amelie", box.ready.http).href);
+  await moveTo(page, "/admin/reports/statement?user=amelie");
   await page.getByText("débit · Exposé").waitFor();
   await picture("report-statement");
 });
