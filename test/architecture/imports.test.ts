@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { importRules } from "./import-rules.ts";
 import { cruiseTree } from "./imports.ts";
 import { type Files, scratchTree } from "./scratch.ts";
+import { isSweep } from "../runner/sweeps.ts";
 
 /** Packages that the planted trees import: one declared, one dev, one undeclared, and the ones with a rule of their own. */
 const packages: Files = {
@@ -157,8 +158,10 @@ for (const [rule, { breaks, keeps }] of Object.entries(planted)) {
   });
 }
 
-test("the import graph of this tree is really read: its files, their types and their packages", async () => {
-  const root = join(import.meta.dirname, "../..");
-  const { modules } = await cruiseTree(root);
-  assert.ok(modules > 20, `only ${modules} files were read: does the reader still understand this TypeScript?`);
-});
+// `npm run check` reads the same graph in every run, and fails if it sees no file.
+if (isSweep)
+  test("the import graph of this tree is really read: its files, their types and their packages", async () => {
+    const root = join(import.meta.dirname, "../..");
+    const { modules } = await cruiseTree(root);
+    assert.ok(modules > 20, `only ${modules} files were read: does the reader still understand this TypeScript?`);
+  });

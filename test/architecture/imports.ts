@@ -15,11 +15,13 @@ export interface BrokenRule {
 
 const roots = ["daemon", "cluster", "devices", "config", "webui", "image", "test", "setup.mjs"];
 
+/** Read once: reading it lists every file of the project. */
+const tsConfig = extractTSConfig(join(import.meta.dirname, "../../tsconfig.json"));
+
 /** `modules` counts the files of ours that were read: 0 would mean that the reader no longer understands TypeScript. */
 export async function cruiseTree(root: string): Promise<{ modules: number; broken: BrokenRule[] }> {
   const ruleSet = { forbidden: importRules.map((rule) => ({ severity: "error" as const, ...rule })) };
   const present = roots.filter((name) => existsSync(join(root, name)));
-  const tsConfig = extractTSConfig(join(import.meta.dirname, "../../tsconfig.json"));
   const reply = await cruise(present, { ...importOptions, ruleSet, validate: true, baseDir: root }, undefined, { tsConfig });
   const result = reply.output as ICruiseResult;
   const remedies = new Map(importRules.map((rule) => [rule.name, rule.comment]));

@@ -12,27 +12,32 @@ import { freePort } from "../fakes/free-port.ts";
 import { needs } from "../setup/tools.ts";
 import { write, put } from "./conformance/engine.ts";
 import { conformance } from "./store-conformance.ts";
+import { isSweep } from "../runner/sweeps.ts";
 
 const skip = needs("etcd");
 
 if (!skip)
-  conformance("etcd store", async () => {
-    const etcd = await startEtcd();
-    let store = await etcd.open();
-    return {
-      store,
-      reopen: async () => {
-        await store.close();
-        await etcd.restart();
-        store = await etcd.open();
-        return store;
-      },
-      destroy: async () => {
-        await store.close();
-        await etcd.stop();
-      },
-    };
-  });
+  conformance(
+    "etcd store",
+    async () => {
+      const etcd = await startEtcd();
+      let store = await etcd.open();
+      return {
+        store,
+        reopen: async () => {
+          await store.close();
+          await etcd.restart();
+          store = await etcd.open();
+          return store;
+        },
+        destroy: async () => {
+          await store.close();
+          await etcd.stop();
+        },
+      };
+    },
+    isSweep ? 25 : 5,
+  );
 
 const withEtcd = (act: (etcd: Etcd) => Promise<void>) => async () => {
   const etcd = await startEtcd();

@@ -8,6 +8,7 @@ import { systemClock as clock } from "../../daemon/runtime/clock.ts";
 import { startEtcd } from "../fakes/etcd.ts";
 import { needs } from "../setup/tools.ts";
 import { put, write } from "./conformance/engine.ts";
+import { isSweep } from "../runner/sweeps.ts";
 
 const skip = needs("etcd");
 
@@ -53,7 +54,7 @@ test("of a full store nothing is told as not written that stands in it, and noth
   const keys = Array.from({ length: writers }, (_, i) => `writer${i}`);
   for (const key of keys) await write(store, put(key, ""));
   let refused = 0;
-  for (let life = 0; life < 5; life++) {
+  for (let life = 0; life < (isSweep ? 5 : 2); life++) {
     const told = await Promise.all(keys.map((key) => fill(store, key, life)));
     for (const [i, key] of keys.entries()) {
       const there = new Set((await store.range(`${key}/${life}.`)).items.map((item) => item.key.slice(key.length + 1)));

@@ -13,12 +13,17 @@ import { needs } from "../setup/tools.ts";
 import { put, write } from "./conformance/engine.ts";
 import { until } from "./until.ts";
 import { Writer } from "./writer.ts";
+import { isSweep } from "../runner/sweeps.ts";
 
 const skip = needs("etcd");
 
 const declined = (why: RequestDeclined["why"]) => (error: unknown) => error instanceof RequestDeclined && error.why === why;
 
-describe("one box becomes five", { skip }, () => {
+/** Each voter more takes five seconds, for which etcd wants to see the others connected. */
+const voters = Array.from({ length: isSweep ? 5 : 3 }, (_, i) => `box-${i}`);
+const last = voters.at(-1) as string;
+
+describe(`one box becomes ${voters.length}`, { skip }, () => {
   const etcds: Etcd[] = [];
   let store: StateStore;
   let membership: Membership;
@@ -45,10 +50,10 @@ describe("one box becomes five", { skip }, () => {
   }
 
   test("while a writer commits: nothing it was told is lost, nothing is there twice", { timeout: 120_000 }, async () => {
-    const writer = new Writer(store);
-    for (const name of ["box-1", "box-2", "box-3", "box-4"]) await grow(name);
+    const writer = new Writer(store, isSweep ? 1 : 10);
+    for (const name of voters.slice(1)) await grow(name);
     await writer.stop();
-    assert.deepEqual(await names(), ["box-0", "box-1", "box-2", "box-3", "box-4"]);
+    assert.deepEqual(await names(), voters);
     assert.ok((await membership.members()).every(({ learner }) => !learner));
     assert.ok(writer.told > 0);
     await writer.check(store);
@@ -63,10 +68,10 @@ describe("one box becomes five", { skip }, () => {
     const [, second] = etcds as [Etcd, Etcd];
     const members = await membership.add("box-1", second.member.peer.advertised);
     assert.equal(members["box-1"], second.member.peer.advertised);
-    assert.equal(Object.keys(members).length, 5);
+    assert.equal(Object.keys(members).length, voters.length);
     await membership.promote("box-1");
     await membership.remove("nobody", "http://127.0.0.1:1");
-    assert.deepEqual(await names(), ["box-0", "box-1", "box-2", "box-3", "box-4"]);
+    assert.deepEqual(await names(), voters);
   });
 
   test("each box says who leads; only the one that leads hands on the lead", { timeout: 60_000 }, async () => {
@@ -114,23 +119,23 @@ describe("one box becomes five", { skip }, () => {
     await gone.process.stop();
     await rm(gone.member.directory, { recursive: true });
     await mkdir(gone.member.directory);
-    const members = await membership.add("box-4", gone.member.peer.advertised, "anew");
-    assert.deepEqual(Object.keys(members).sort(), ["box-0", "box-1", "box-2", "box-3", "box-4"]);
+    const members = await membership.add(last, gone.member.peer.advertised, "anew");
+    assert.deepEqual(Object.keys(members).sort(), voters);
     // The answer was lost, and it is asked again.
-    assert.deepEqual(await membership.add("box-4", gone.member.peer.advertised, "anew"), members);
+    assert.deepEqual(await membership.add(last, gone.member.peer.advertised, "anew"), members);
     const back = joining(gone.member, members);
     etcds.push(back);
-    await membership.promote("box-4");
+    await membership.promote(last);
     const there = await back.open();
     assert.equal((await there.get("large"))?.value, "19".repeat(30_000));
     await there.close();
   });
 
   test("an address that changes is told to the others", { timeout: 60_000 }, async () => {
-    const { advertised } = (etcds[4] as Etcd).member.peer;
-    await membership.update("box-4", "http://localhost:1");
-    assert.equal((await membership.members()).find(({ name }) => name === "box-4")?.peer, "http://localhost:1");
-    await membership.update("box-4", advertised);
+    const { advertised } = (etcds.at(-1) as Etcd).member.peer;
+    await membership.update(last, "http://localhost:1");
+    assert.equal((await membership.members()).find(({ name }) => name === last)?.peer, "http://localhost:1");
+    await membership.update(last, advertised);
     await assert.rejects(membership.update("nobody", advertised), RangeError);
   });
 });

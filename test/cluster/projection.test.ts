@@ -14,6 +14,7 @@ import { systemClock } from "../../daemon/runtime/clock.ts";
 import { type Etcd, startEtcds } from "../fakes/etcd.ts";
 import { needs } from "../setup/tools.ts";
 import { startNodes } from "../fakes/nodes.ts";
+import { isSweep } from "../runner/sweeps.ts";
 
 const said: { event: string; facts?: object | undefined }[] = [];
 const tell = (event: string, facts?: object): void => void said.push({ event, facts });
@@ -118,7 +119,7 @@ describe("on an embedded store", () => {
     sameAs(keys, second);
     await second.close();
     // A month off: far more than the store keeps.
-    await busy(store, 500, 3);
+    await busy(store, isSweep ? 500 : 120, 3);
     await store.compact((await store.status()).revision);
     const third = projected(directory, storeFeed(store));
     const later = believed(third);
@@ -253,6 +254,7 @@ describe("on an embedded store", () => {
 });
 
 describe("on three etcds", { skip: needs("etcd") }, () => {
+  const revisions = isSweep ? 150 : 30;
   let etcds: Etcd[];
   let stores: StateStore[];
   before(async () => {
@@ -268,10 +270,10 @@ describe("on three etcds", { skip: needs("etcd") }, () => {
   test("three copies of one random history are equal, also where one's server was gone meanwhile", async () => {
     const replicas = stores.map((store) => projected(folder(), storeFeed(store)));
     const beliefs = replicas.map(believed);
-    await busy(stores[0] as StateStore, 150, 8);
+    await busy(stores[0] as StateStore, revisions, 8);
     const gone = etcds[2] as Etcd;
     await gone.process.stop();
-    await busy(stores[0] as StateStore, 150, 9);
+    await busy(stores[0] as StateStore, revisions, 9);
     await gone.restart();
     for (const [i, replica] of replicas.entries()) {
       await equals(replica, stores[0] as StateStore);
@@ -285,7 +287,7 @@ describe("on three etcds", { skip: needs("etcd") }, () => {
     const first = projected(directory, storeFeed(store));
     await equals(first, store);
     await first.close();
-    await busy(store, 300, 10);
+    await busy(store, 2 * revisions, 10);
     await store.compact((await store.status()).revision);
     const replica = projected(directory, storeFeed(store));
     const keys = believed(replica);

@@ -5,7 +5,8 @@ import { compaction, ranges, watching } from "./conformance/reading.ts";
 import { transactions } from "./conformance/transactions.ts";
 import { whole } from "./conformance/whole.ts";
 
-export function conformance(name: string, open: () => Promise<OpenedStore>): void {
+/** `histories` is the number of random ones that are compared with the model, each on a store of its own. */
+export function conformance(name: string, open: () => Promise<OpenedStore>, histories = 25): void {
   const using: WithStore = (act) => async () => {
     const opened = await open();
     try {
@@ -18,5 +19,5 @@ export function conformance(name: string, open: () => Promise<OpenedStore>): voi
   describe(`${name}: ranges`, () => ranges(using));
   describe(`${name}: watching`, () => watching(using));
   describe(`${name}: compaction`, () => compaction(using));
-  describe(`${name}: as a whole`, () => whole(using));
+  describe(`${name}: as a whole`, () => whole(using, histories));
 }

@@ -11,6 +11,7 @@ import { systemClock as clock } from "../../daemon/runtime/clock.ts";
 import { startEtcd } from "../fakes/etcd.ts";
 import { needs } from "../setup/tools.ts";
 import { put, write } from "./conformance/engine.ts";
+import { isSweep } from "../runner/sweeps.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quoin-move-"));
 after(() => rmSync(root, { recursive: true }));
@@ -45,8 +46,9 @@ async function filled(keys: number): Promise<EmbeddedStore> {
   return store;
 }
 
-test("50 000 keys move into etcd and are the same there, under a new head", { skip: needs("etcd"), timeout: 120_000 }, async (t) => {
-  const from = await filled(50_000);
+test("thousands of keys move into etcd and are the same there, under a new head", { skip: needs("etcd"), timeout: 120_000 }, async (t) => {
+  const count = isSweep ? 50_000 : 3_000;
+  const from = await filled(count);
   const etcd = await startEtcd();
   const to = await etcd.open();
   t.after(async () => {
@@ -56,7 +58,7 @@ test("50 000 keys move into etcd and are the same there, under a new head", { sk
   const beganAt = clock.monotonic();
   const { keys } = await moveToEtcd({ from, to, incarnation: "new" });
   t.diagnostic(`${keys} keys moved in ${Math.round(clock.monotonic() - beganAt)} ms`);
-  assert.equal(keys, 50_001);
+  assert.equal(keys, count + 1);
   assert.deepEqual(await contents(to), await contents(from));
   assert.deepEqual(await headOf(to), { schema: 1, incarnation: "new", currency: "EUR" });
   assert.deepEqual(await headOf(from), { schema: 1, incarnation: "old", currency: "EUR" }, "what it was moved from is untouched");

@@ -11,10 +11,12 @@ export class Writer {
   /** The longest time without an acknowledgement, in ms. */
   outageMs = 0;
   readonly #stores: () => StateStore;
+  readonly #betweenMs: number;
   #stopping = false;
   readonly #done: Promise<void>;
 
-  constructor(store: StateStore | (() => StateStore)) {
+  constructor(store: StateStore | (() => StateStore), betweenMs = 1) {
+    this.#betweenMs = betweenMs;
     this.#stores = typeof store === "function" ? store : () => store;
     this.#done = this.#run();
   }
@@ -68,6 +70,6 @@ export class Writer {
     });
     // A commit in doubt may arrive after the head was read.
     if (committed) this.told = count + 1;
-    await clock.sleep(1);
+    await clock.sleep(this.#betweenMs);
   }
 }

@@ -8,6 +8,7 @@ import { printMeanwhile } from "./good-client.ts";
 import { type Kind, kinds, runMass } from "./mass.ts";
 import { input } from "./mutate.ts";
 import { runSockets } from "./sockets.ts";
+import { isSweep } from "../runner/sweeps.ts";
 
 const seed = 11;
 
@@ -26,7 +27,7 @@ test("an input is the same for ever, and another seed makes others", () => {
 });
 
 for (const kind of Object.keys(kinds) as Kind[]) {
-  const count = kind === "answers of I/O modules" ? 500 : 2_000;
+  const count = isSweep && kind !== "answers of I/O modules" ? 2_000 : 500;
   test(`${count} ${kind}: taken without loss or refused`, async () => {
     const { inputs, taken, wrong } = await runMass(kind, seed, count);
     assert.deepEqual([inputs, wrong], [count, []]);

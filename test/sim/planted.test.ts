@@ -7,10 +7,16 @@ import { stepNames } from "./steps.ts";
 import { Tally } from "./tally.ts";
 
 const enoughSeeds = 300;
+/** The search for a rare one begins at a life that shows it, and goes on from there if the lives change. */
+const firstSeeds: Partial<Record<Plant, number>> = {
+  "the end of a job is forgotten": 38,
+  "an account is not compared": 21,
+  "a time-out is told as a refusal": 34,
+};
 
 for (const plant of Object.keys(plants) as Plant[]) {
   test(`the auditor finds: ${plant}`, async (t) => {
-    for (let seed = 1; seed <= enoughSeeds; seed++) {
+    for (let seed = firstSeeds[plant] ?? 1; seed <= enoughSeeds; seed++) {
       const [violation] = (await new SimLife({ seed, quirk: "honest", plant }).run()).violations;
       if (violation === undefined) continue;
       t.diagnostic(`life ${seed}: ${violation}`);

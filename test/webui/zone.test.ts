@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
 import { dayAfter, momentIn, nextMonday } from "../../webui/shared/zone.ts";
+import { isSweep } from "../runner/sweeps.ts";
 
 const iso = (at: number | undefined): string | undefined => (at === undefined ? undefined : new Date(at).toISOString());
 
@@ -47,6 +48,6 @@ test("what a clock shows is the moment it shows it at, in every zone", () => {
       assert.equal(wall(found), wall(at));
       assert.ok(found <= at, "of two the first");
     }),
-    { numRuns: 2_000 },
+    { numRuns: isSweep ? 2_000 : 400 },
   );
 });

@@ -6,7 +6,7 @@ import { RevisionCompacted, type StateStore } from "../../../cluster/index.ts";
 import { ModelStore } from "../model-store.ts";
 import { at, keysOf, put, type WithStore, watched, write } from "./engine.ts";
 
-export function whole(using: WithStore): void {
+export function whole(using: WithStore, histories: number): void {
   test(
     "closed and opened again, everything stands: keys, revision, history",
     using(async (store, { reopen }) => {
@@ -43,7 +43,7 @@ export function whole(using: WithStore): void {
           assert.equal((await now.status()).revision, revision);
         })(),
       ),
-      { numRuns: 25 },
+      { numRuns: histories },
     );
   });
 }

@@ -11,6 +11,7 @@ import { openBooks, type Books } from "../../../daemon/books/index.ts";
 import type { MoneyRow, Row } from "../../../daemon/domain/ledger.ts";
 import { isFault } from "../../../daemon/runtime/faults.ts";
 import { Ledger } from "./ledger.ts";
+import { isSweep } from "../../runner/sweeps.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quoin-books-"));
 after(() => rmSync(root, { recursive: true }));
@@ -136,8 +137,10 @@ describe("verifying names the first break", () => {
     const { verdict, ends } = await books.verifyGently(async () => void breaths++);
     assert.deepEqual([verdict.ok, [...ends.values()]], [true, [{ n: 45_000, balance: 45_000 }]]);
     assert.equal(breaths, 45 + 4, "cash and Ann have 45 000 legs each");
-    books.file.database.exec("UPDATE leg SET amount = 2 WHERE account = 'cash' AND seq = 44000");
-    assert.match(JSON.stringify(books.verify()), /^\{"ok":false,"sentence":"Account cash: its rows add up to -45000/);
+    if (isSweep) {
+      books.file.database.exec("UPDATE leg SET amount = 2 WHERE account = 'cash' AND seq = 44000");
+      assert.match(JSON.stringify(books.verify()), /^\{"ok":false,"sentence":"Account cash: its rows add up to -45000/);
+    }
     books.close();
   });
 
@@ -156,17 +159,21 @@ describe("verifying names the first break", () => {
     const collect = runInNewContext("gc") as () => void;
     const ledger = new Ledger();
     ledger.topUp("ann", 1_000_000_000);
-    while (ledger.rows.length < 40_000) ledger.printed("ann", 1);
+    const rows = isSweep ? 40_000 : 22_000;
+    while (ledger.rows.length < rows) ledger.printed("ann", 1);
     const books = booksOf(ledger.rows.splice(0));
     const heap: number[] = [];
-    const measure = async (): Promise<void> => {
+    const [first, last] = [5_000, rows - 1_000];
+    const measure = async (read: number): Promise<void> => {
+      if (read !== first && read !== last) return;
       collect();
       heap.push(process.memoryUsage().heapUsed);
     };
     await books.verifyGently(measure);
     books.close();
-    const [early = 0, late = 0] = [heap[4], heap[38]];
-    assert.ok(late - early < 1_500_000, `${late - early} bytes more after 34 000 rows`);
+    assert.equal(heap.length, 2);
+    const [early = 0, late = 0] = heap;
+    assert.ok(late - early < 44 * (last - first), `${late - early} bytes more after ${last - first} rows`);
   });
 });
 

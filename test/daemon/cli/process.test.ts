@@ -24,7 +24,7 @@ test("done is 0, refused 1, usage 2; a sentence goes to stderr, an answer to std
   const again = await at("user", "add", "ann");
   assert.deepEqual([again.code, again.stdout, again.stderr], [1, "", "quoin: That name is taken: there is already a user “ann”.\n"]);
   assert.equal((await at("topup", "ann", "five", "--reason", "r")).code, 2);
-  const choice = await at("queue", "add", "q", "--pull", "hall", "--least", "proben");
+  const choice = await quoinHere(["queue", "add", "q", "--pull", "hall", "--least", "proben", "--data", it.data]);
   assert.deepEqual([choice.code, /least.*proben.*"proven"/.test(choice.stderr)], [2, true], "what may be chosen is said");
   const password = await quoin(["password", "set", "ann", "--data", it.data], { input: "correct horse\n" });
   assert.equal(password.code, 0, password.stderr);
@@ -58,17 +58,17 @@ test("a file that is no backup is refused, and what stands there stays", async (
 test("from afar the token opens, a wrong one or none does not, and a backup is for the box itself", async () => {
   const { url, token } = it.web as { url: string; token: string };
   assert.equal((await quoin(["status", "--box", url, "--token", token, "--json"])).json.name, "corridor");
-  const wrong = await quoin(["status", "--box", url, "--token", "guess"]);
+  const wrong = await quoinHere(["status", "--box", url, "--token", "guess"]);
   assert.deepEqual([wrong.code, /the box's token/.test(wrong.stderr)], [1, true]);
-  assert.equal((await quoin(["status", "--box", url])).code, 2);
+  assert.equal((await quoinHere(["status", "--box", url])).code, 2);
   const { host } = new URL(url);
-  assert.equal((await quoin(["status", "--box", host, "--token", token, "--json"])).json.name, "corridor", "http is understood");
+  assert.equal((await quoinHere(["status", "--box", host, "--token", token, "--json"])).json.name, "corridor", "http is understood");
   for (const box of ["nonsense", "ftp://box", "http://", "box:port"]) {
     const ran = await quoinHere(["status", "--box", box, "--token", "t"]);
     assert.deepEqual([ran.code, ran.stdout], [2, ""], box);
     assert.match(ran.stderr, /^quoin: “.*” isn't an address like https:\/\/192\.168\.1\.5:8443\./, box);
   }
-  assert.equal((await quoin(["backup", join(it.data, "a.backup"), "--box", url, "--token", token])).code, 2);
+  assert.equal((await quoinHere(["backup", join(it.data, "a.backup"), "--box", url, "--token", token])).code, 2);
   assert.equal((await quoin(["backup", join(it.data, "b.backup"), "--data", it.data])).code, 0);
 });
 
@@ -77,7 +77,7 @@ test("where no box runs: the sentence, the command that starts one, and 3", asyn
   const ran = await quoin(["user", "list", "--data", data]);
   assert.equal(ran.code, 3);
   assert.ok(ran.stderr.includes(`quoin run --data ${data}`), ran.stderr);
-  const french = await quoin(["user", "list", "--data", data, "--language", "fr"]);
+  const french = await quoinHere(["user", "list", "--data", data, "--language", "fr"]);
   assert.match(french.stderr, /^quoin: Aucun boîtier ne répond à .*quoin\.sock\. Pour en démarrer un\s: quoin run --data /);
   const elsewhere = await quoin(["user", "list"], { env: { QUOIN_DATA: data } });
   assert.ok(elsewhere.stderr.includes(data), elsewhere.stderr);
@@ -93,7 +93,7 @@ test("doctor sees a data directory that others can read and a store that was set
   await mkdir(join(data, "secrets"), { mode: 0o755 });
   await writeFile(join(data, "secrets", "api-token"), "t", { mode: 0o644 });
   await chmod(data, 0o700);
-  const { json } = await quoin(["doctor", "--data", data, "--json"]);
+  const { json } = await quoinHere(["doctor", "--data", data, "--json"]);
   const told = json.findings.map((one: { code: string; remedy: string }) => `${one.code} ${one.remedy}`);
   assert.ok(told.includes(`data-open chmod go= ${join(data, "secrets")}`), told.join("\n"));
   assert.ok(told.includes(`data-open chmod go= ${join(data, "secrets", "api-token")}`));
@@ -131,7 +131,7 @@ test("the books of a stopped box are read from its data directory, and nothing e
     .split("\n")
     .map((line) => JSON.parse(line));
   assert.deepEqual([dump.code, rows.map((one) => one.id), rows[0].legs[0].amount], [0, ["c-1/0", "c-2/0"], 50_000], dump.stderr);
-  assert.deepEqual((await quoin(["ledger", "verify", "--json", "--data", data])).json, { ok: true, rows: 2 });
+  assert.deepEqual((await quoinHere(["ledger", "verify", "--json", "--data", data])).json, { ok: true, rows: 2 });
   const alter = (id: string): void => {
     const database = new DatabaseSync(join(data, "books.sqlite"));
     database.prepare("UPDATE row SET json = replace(json, '50000', '60000') WHERE id = ?").run(id);
@@ -139,11 +139,11 @@ test("the books of a stopped box are read from its data directory, and nothing e
   };
   for (const id of ["c-1/0", "c-2/0"]) {
     alter(id);
-    const broken = await quoin(["ledger", "verify", "--data", data]);
+    const broken = await quoinHere(["ledger", "verify", "--data", data]);
     assert.equal(broken.code, 1, broken.stderr);
     assert.ok(broken.stdout.includes("c-1/0") || broken.stdout.includes(id), broken.stdout);
   }
-  assert.equal((await quoin(["ledger", "statement", "ann", "--data", data])).code, 3, "whose account it is only a running box knows");
+  assert.equal((await quoinHere(["ledger", "statement", "ann", "--data", data])).code, 3, "whose account it is only a running box knows");
   await rm(data, { recursive: true });
 });
 

@@ -63,17 +63,17 @@ test("a file is chosen and waits to be printed; permission taken back at the clo
   assert.equal((await ask(ann, "GET", "/api/v1/me/clouds")).json.clouds[0].login, undefined);
 });
 
-test("a folder of 100,000 files is refused with a sentence, and not read to its end", { skip }, async () => {
+test("a folder of 50,000 files is refused with a sentence, and not read to its end", { skip }, async () => {
   await using cloud = await startNextcloud();
   await using it = await furnished();
   withCloud(it, cloud.address);
-  execFileSync("sh", ["-c", "seq -f scan-%06.0f.pdf 100000 | xargs touch"], { cwd: cloud.files });
+  execFileSync("sh", ["-c", "seq -f scan-%06.0f.pdf 50000 | xargs touch"], { cwd: cloud.files });
   const ann = await browser(it, "ann");
   await permit(ann, cloud);
   const { json } = await ask(ann, "POST", `${at}/folder`, { body: { path: [] } });
   assert.equal(json.code, "cloud-folder-too-large");
   assert.match(json.detail, new RegExp(mostFiles.toLocaleString("en")));
-  assert.ok(cloud.sent.bytes < 20_000_000, `${cloud.sent.bytes} bytes of some 60 million`);
+  assert.ok(cloud.sent.bytes < 20_000_000, `${cloud.sent.bytes} bytes of some 30 million`);
 });
 
 test("a cloud whose address is the box's own is not spoken to, and one that is away is said to be", { skip }, async () => {

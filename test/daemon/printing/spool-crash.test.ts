@@ -16,6 +16,7 @@ import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { isFault } from "../../../daemon/runtime/faults.ts";
 import { systemRandom } from "../../../daemon/runtime/random.ts";
 import { aDocument, aJob, openSpool, put, quiet, readAll, sha256, taken, temporary } from "./spool-fixture.ts";
+import { isSweep } from "../../runner/sweeps.ts";
 
 const run = promisify(execFile);
 const isRoot = process.getuid?.() === 0;
@@ -99,7 +100,7 @@ test("power cut on a real file system: what was acknowledged survives what was n
     await unmount().catch(() => {});
     await rm(base, { recursive: true });
   });
-  for (let cut = 1; cut <= 3; cut++) {
+  for (let cut = 1; cut <= (isSweep ? 3 : 1); cut++) {
     const [image, after] = [join(base, `image-${cut}`), join(base, `after-${cut}`)];
     await run("truncate", ["-s", "256M", image]);
     await run("mkfs.ext4", ["-q", "-F", image]);

@@ -1,4 +1,4 @@
-// Tests reports of what is odd: ten thousand departments with names that people should not have given, an empty month, a PDF that is too
+// Tests reports of what is odd: thousands of departments with names that people should not have given, an empty month, a PDF that is too
 // long, and somebody who was erased. Text stays text, and totals stay right.
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -10,9 +10,11 @@ import { noSums, type SumsQuery, type ReportLine, type ReportResult } from "../.
 import { tableOf } from "../../../daemon/reports/table.ts";
 import { buffer } from "node:stream/consumers";
 import { ask, served } from "../api/asking.ts";
+import { isSweep } from "../../runner/sweeps.ts";
 
 const odd = ["=cmd|' /C calc'!A0", "<script>alert(1)</script>", "a\r\nBcc: x@y.example", '"; DROP', "\u202eevil", "+33 1", "@SUM(A1)"];
-const count = 10_000;
+/** More than a PDF takes, and more than one page of a file. */
+const count = isSweep ? 10_000 : 2_500;
 const lines: readonly ReportLine[] = Array.from({ length: count }, (_, n) => ({
   ...{ ...noSums, key: n < odd.length ? (odd[n] ?? "") : `d${n}`, jobs: 1, mono: n + 1, charged: 100 * n },
 }));
@@ -26,7 +28,7 @@ const tableWith = (some: readonly ReportLine[]) =>
     paper: { sheetsPerTree: 8_333, source: "Conservatree" },
   });
 
-test("ten thousand departments with odd names are text in every file and in the mail, and add up", async () => {
+test("thousands of departments with odd names are text in every file and in the mail, and add up", async () => {
   const table = tableWith(lines);
   assert.equal(table.total.values[2], sum);
   const csv = Buffer.from(await reportFile({ table, as: "csv", language: "fr", site: "" })).toString();
@@ -64,6 +66,6 @@ test("a PDF that nobody could read is refused with what to take instead, and a l
   const file = async () => (await ask(it.socket, "GET", "/api/v1/report-files")).json.files[0];
   while (!(await file()).isReady) await systemClock.sleep(50);
   const taken = await ask(it.socket, "GET", `/api/v1/report-files/${begun.json.id}`);
-  assert.match(taken.text, /\r\nd5000,5001,0,5001,/);
+  assert.match(taken.text, /\r\nd200,201,0,201,/);
   assert.equal(taken.text.split("\r\n").length, count + 4, "a name with a line end, the head and the total");
 });

@@ -9,7 +9,9 @@ import { promisify } from "node:util";
 import { jobReports, noSums, type ReportLine } from "../../../daemon/domain/report.ts";
 import { reports } from "../../../daemon/reports/definitions.ts";
 import { reportFile } from "../../../daemon/reports/files.ts";
+import { pdfOf } from "../../../daemon/reports/pdf.ts";
 import { type ReportTable, tableOf } from "../../../daemon/reports/table.ts";
+import { xlsxOf } from "../../../daemon/reports/xlsx.ts";
 import { needs } from "../../setup/tools.ts";
 
 const run = promisify(execFile);
@@ -32,6 +34,12 @@ const tables: readonly ReportTable[] = jobReports.map((name) => {
   });
 });
 
+/** The first file comes from a thread, as a box makes it. The others are made here: a thread reads its modules anew for each file. */
+async function fileOf(table: ReportTable, as: "xlsx" | "pdf"): Promise<Uint8Array> {
+  if (table === tables[0]) return reportFile({ table, as, language: "en", site: "School" });
+  return as === "pdf" ? pdfOf(table, "en", "School") : xlsxOf(table);
+}
+
 const isAdded = (kind: string): boolean => kind === "count" || kind === "money" || kind === "decimal";
 
 test("LibreOffice adds up each column of each report to its last line", { skip: needs("soffice", "localc") }, async (t) => {
@@ -40,7 +48,7 @@ test("LibreOffice adds up each column of each report to its last line", { skip: 
   const files = await Promise.all(
     tables.map(async (table, i) => {
       const file = join(directory, `${i}.xlsx`);
-      await writeFile(file, await reportFile({ table, as: "xlsx", language: "en", site: "School" }));
+      await writeFile(file, await fileOf(table, "xlsx"));
       return file;
     }),
   );
@@ -74,7 +82,7 @@ test("poppler reads the title, the columns and the names of each report", { skip
   t.after(() => rm(directory, { recursive: true, force: true }));
   for (const [i, table] of tables.entries()) {
     const file = join(directory, `${i}.pdf`);
-    await writeFile(file, await reportFile({ table, as: "pdf", language: "en", site: "School" }));
+    await writeFile(file, await fileOf(table, "pdf"));
     const { stdout } = await run("pdftotext", ["-layout", file, "-"]);
     for (const text of ["School", table.title, "trois", ...table.notes.map((note) => note.slice(0, 20))])
       assert.ok(stdout.includes(text), `${table.title}: ${text} in ${stdout.slice(0, 400)}`);

@@ -35,8 +35,13 @@ test("a thread that is busy is noticed by the kernel's own numbers", async (t) =
   const loop = watchLoop(soon, started.resolve);
   t.after(loop.stop);
   await started.promise;
-  const until = process.cpuUsage().user + 200_000;
-  while (process.cpuUsage().user < until);
+  // Asking is mostly the kernel's work, so its time counts too.
+  const spent = (): number => {
+    const { user, system } = process.threadCpuUsage();
+    return user + system;
+  };
+  const until = spent() + 200_000;
+  while (spent() < until);
   while (loop.delays().long === 0) await systemClock.sleep(5);
   assert.ok(loop.delays().longestMs > 50);
 });

@@ -14,6 +14,7 @@ import { keys } from "../../../daemon/state/keys.ts";
 import { type Limit, Notebook, type PaidPrint, reckon, type PageKind, type Tariff, type PrintOptions } from "./pencil.ts";
 import { amelie, arrive, asAmelie, byBox, hall, jobOf, operator as by, printed, school } from "./school.ts";
 import { box, type World } from "./world.ts";
+import { isSweep } from "../../runner/sweeps.ts";
 
 const zone = "Europe/Paris";
 const able: Capabilities = {
@@ -223,6 +224,6 @@ test("whatever a person prints, is given or gets back, the box says what the man
       }
       assert.deepEqual(office.world.breaches(), []);
     }),
-    { numRuns: 2_000 },
+    { numRuns: isSweep ? 2_000 : 600 },
   );
 });

@@ -14,6 +14,7 @@ import {
 import { operations, statuses } from "../../../../daemon/ipp/protocol/codes.ts";
 import { type Attribute, type Message, tags } from "../../../../daemon/ipp/protocol/message.ts";
 import { messages } from "../messages.ts";
+import { isSweep } from "../../../runner/sweeps.ts";
 
 const request = (attributes: readonly Attribute[], code: number = operations.getJobs): Message => ({
   version: [1, 1],
@@ -44,7 +45,7 @@ test("what is written is what is read, and the document that follows is left alo
       assert.deepEqual(read.message, message);
       assert.deepEqual(Uint8Array.from(read.rest), document);
     }),
-    { numRuns: 300, endOnFailure: true },
+    { numRuns: isSweep ? 300 : 100, endOnFailure: true },
   );
 });
 
@@ -69,7 +70,7 @@ test("any split into chunks reads the same", () => {
       assert.deepEqual(found?.message, message);
       assert.deepEqual(rest, [1, 2, 3]);
     }),
-    { numRuns: 200, endOnFailure: true },
+    { numRuns: isSweep ? 200 : 70, endOnFailure: true },
   );
 });
 
@@ -117,7 +118,7 @@ test("a flipped, dropped or doubled byte never breaks the reader", () => {
         }
       },
     ),
-    { numRuns: 300, endOnFailure: true },
+    { numRuns: isSweep ? 300 : 100, endOnFailure: true },
   );
 });
 
@@ -228,7 +229,7 @@ test("a reader that passes over spoiled attributes reads all else as the strict 
         assert.ok(error instanceof BadMessage, String(error));
       }
     }),
-    { numRuns: 300, endOnFailure: true },
+    { numRuns: isSweep ? 300 : 100, endOnFailure: true },
   );
 });
 

@@ -7,6 +7,7 @@ import type { JobId, ReservationId, UserId } from "../../../../daemon/domain/ids
 import type { Sender } from "../../../../daemon/domain/job.ts";
 import { isFault } from "../../../../daemon/runtime/faults.ts";
 import { aDocument, aJob, openSpool, put, taken, temporary, wide } from "../spool-fixture.ts";
+import { isSweep } from "../../../runner/sweeps.ts";
 
 const kib = 1024;
 const sender = (more: Partial<Sender>): Sender => ({
@@ -141,14 +142,15 @@ test("a torn delivery line was never acknowledged; any other damage is a fault, 
   assert.equal(await spool.deliveryOf(id), undefined);
 });
 
-test("20 000 files do not make the start slow", async (t) => {
+test("thousands of files do not make the start slow: they are counted after it", async (t) => {
+  const copies = isSweep ? 20_000 : 2_000;
   const directory = await temporary(t);
   const first = await openSpool(t, directory);
   const job = aJob();
   await put(first, job, aDocument(1500));
   const bytes = await readFile(join(directory, `${job.id}.job`));
   await first.close();
-  const names = Array.from({ length: 20_000 }, (_, n) => `copy-${n}.job`).values();
+  const names = Array.from({ length: copies }, (_, n) => `copy-${n}.job`).values();
   await Promise.all(
     Array.from({ length: 8 }, async () => {
       for (const name of names) await writeFile(join(directory, name), bytes);
@@ -157,10 +159,11 @@ test("20 000 files do not make the start slow", async (t) => {
   const before = performance.now();
   const spool = await openSpool(t, directory);
   const opened = performance.now() - before;
-  assert.equal((await spool.ids()).length, 20_001);
+  assert.ok(spool.usage().bytes < copies * 4096, "the start does not wait for the count");
+  assert.equal((await spool.ids()).length, copies + 1);
   await put(spool, aJob(), aDocument(1000));
   await spool.counted;
   t.diagnostic(`opened in ${opened.toFixed(0)} ms, counted after ${(performance.now() - before).toFixed(0)} ms`);
   assert.ok(opened < 1500, `opened in ${opened} ms`);
-  assert.equal(spool.usage().bytes, 20_002 * 4096);
+  assert.equal(spool.usage().bytes, (copies + 2) * 4096);
 });

@@ -1,7 +1,7 @@
 // Tests that one document's crash, bomb or stall affects no other: real inspector processes, really killed.
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync, readlinkSync } from "node:fs";
-import { afterEach, test } from "node:test";
+import { after, afterEach, test } from "node:test";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import { createInspection, type Inspection } from "../../../../../daemon/printing/documents/inspect/inspection.ts";
 import type { InspectSettings } from "../../../../../daemon/printing/documents/inspect/settings.ts";
@@ -22,6 +22,11 @@ function inspectionWith(settings: Partial<InspectSettings> = {}, clock = systemC
 afterEach(async () => {
   for (const inspection of open.splice(0)) await inspection.close();
 });
+
+/** An inspector takes a second to start: tests that need any one share these. */
+const single = createInspection({ clock: systemClock, log: quietLog, settings: { inspectors: 1 } });
+const narrow = createInspection({ clock: systemClock, log: quietLog, settings: { mostBytes: 1_000 } });
+after(() => Promise.all([single.close(), narrow.close()]));
 
 const hasPoppler = (await findProgram("pdftoppm")) !== undefined;
 const hasSetpriv = (await findSandbox()).setpriv !== undefined;
@@ -81,7 +86,7 @@ test("a document whose inspector dies twice is unreadable", async () => {
 });
 
 test("an inspector that says nothing is killed in time", async () => {
-  const inspection = inspectionWith({ inspectors: 1, timeoutMs: 1_000 });
+  const inspection = inspectionWith({ inspectors: 1, timeoutMs: 300 });
   const bytes = readFileSync((await fixture("document-a4.pdf")).path);
   const found = await inspection.inspect("application/pdf", () => stalled(bytes), bytes.length);
   assert.deepEqual(found, { refused: "document-unreadable" });
@@ -121,7 +126,7 @@ test("plain bytes have no name: a large document leaves nothing behind, even aft
 });
 
 test("a source that fails hands its own fault on, and the next document is served", async () => {
-  const inspection = inspectionWith({ inspectors: 1 });
+  const inspection = single;
   const bytes = readFileSync((await fixture("document-a4.pdf")).path);
   const broken = async function* (): AsyncGenerator<Uint8Array> {
     yield bytes.subarray(0, 1000);
@@ -181,21 +186,21 @@ test("too many waiting is a fault that says later", async () => {
 });
 
 test("a document too large to hold is refused before a byte is read, a raster is not", async () => {
-  const inspection = inspectionWith({ mostBytes: 1_000 });
+  const inspection = narrow;
   const never = (): AsyncIterable<Uint8Array> => assert.fail("was read");
   assert.deepEqual(await inspection.inspect("application/pdf", never, 5_000), { refused: "document-too-large", with: { bytes: 5_000 } });
   assert.ok(!isRefusal(await inspectFixture(inspection, await fixture("gray.pwg"))));
 });
 
 test("a document longer than it was said to be is refused by the inspector", async () => {
-  const inspection = inspectionWith({ mostBytes: 10_000 });
+  const inspection = narrow;
   const bytes = new Uint8Array(50_000);
   const found = await inspection.inspect("application/pdf", () => whole(bytes), 10);
   assert.ok(isRefusal(found) && found.refused === "document-too-large");
 });
 
 test("an inspector reads no file of ours and reaches nobody", { skip: !hasPoppler }, async () => {
-  const inspection = inspectionWith({ inspectors: 1 });
+  const inspection = single;
   await inspectFixture(inspection, await fixture("onepage-a4.pdf"));
   const pid = inspection.inspectors()[0] as number;
   const limits = readFileSync(`/proc/${pid}/limits`, "latin1");

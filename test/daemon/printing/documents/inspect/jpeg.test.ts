@@ -8,6 +8,7 @@ import { inspectJpeg } from "../../../../../daemon/printing/documents/inspect/jp
 import { inspectDefaults } from "../../../../../daemon/printing/documents/inspect/settings.ts";
 import { jpegOf, noise, photo, picture } from "../../../../fixtures/images.ts";
 import { progressiveFullPhoto, progressivePhoto, restartPhoto } from "../../../../fixtures/recorded-jpegs.ts";
+import { isSweep } from "../../../../runner/sweeps.ts";
 
 const isColor = (bytes: Uint8Array, colorThreshold: number, colorPixels = inspectDefaults.colorPixels): boolean => {
   const found = inspectJpeg(bytes, { ...inspectDefaults, colorThreshold, colorPixels });
@@ -87,7 +88,7 @@ test("a JPEG changed anywhere or cut anywhere ends as facts or a refusal, soon",
         assert.ok(isRefusal(found) || found.pages.length === 1);
       },
     ),
-    { numRuns: 300 },
+    { numRuns: isSweep ? 300 : 60 },
   );
 });
 

@@ -3,6 +3,7 @@ import { createReadStream, readdirSync, readFileSync, readlinkSync, statSync } f
 import type { DocumentFacts } from "../../../../../daemon/domain/document.ts";
 import type { Refusal } from "../../../../../daemon/domain/refusal.ts";
 import type { Inspection } from "../../../../../daemon/printing/documents/inspect/inspection.ts";
+import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { createLog } from "../../../../../daemon/runtime/log.ts";
 import type { Fixture } from "../../../../fixtures/make.ts";
 
@@ -12,12 +13,12 @@ export function inspectFixture(inspection: Inspection, made: Fixture, signal?: A
   return inspection.inspect(made.format, () => createReadStream(made.path), statSync(made.path).size, signal);
 }
 
-/** Asks again at each turn of events, until `ask` answers with something. The test's own time limit ends it. */
+/** Asks again every few milliseconds, until `ask` answers with something. The test's own time limit ends it. */
 export async function eventually<T>(ask: () => T | undefined | false): Promise<T> {
   for (;;) {
     const answer = ask();
     if (answer !== undefined && answer !== false) return answer;
-    await new Promise((resolve) => setImmediate(resolve));
+    await systemClock.sleep(10);
   }
 }
 
