@@ -6,7 +6,7 @@ import type { Page } from "playwright-core";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import { type Boxes, startBoxes } from "./boxes.ts";
-import { type Look, openBrowser, openWindow, browserTestMs, type Window } from "./browser.ts";
+import { type Look, openBrowser, openWindow, browserTestMs, signInDirectly, type Window } from "./browser.ts";
 import { administrator, consoleAt, enter, params } from "./console.ts";
 import { hall } from "./hall.ts";
 import { signedIn } from "./observer.ts";
@@ -24,12 +24,15 @@ async function see(window: Window, name: string): Promise<void> {
   await window.accessible();
 }
 
+/** A screen of a kind that `see` checks elsewhere in this file: axe looks at it in sweeps. */
+const seeAlike = (window: Window, name: string): Promise<void> => (isSweep ? see(window, name) : window.picture(name, true));
+
 /** Token, as a person carries it from one console to the other. */
 async function tokenFrom(window: Window): Promise<string> {
   const { page } = window;
   await press(page, "Ajouter un boîtier");
   await beside(page).getByText("Combien de temps").waitFor();
-  await see(window, "boxes-token-told");
+  await seeAlike(window, "boxes-token-told");
   await press(page, "Créer un jeton");
   await page.getByText(/Valable encore 1[45]\sminutes/).waitFor();
   await see(window, "boxes-token");
@@ -39,11 +42,11 @@ async function tokenFrom(window: Window): Promise<string> {
 async function joinAt(boxes: Boxes, i: number, token: string, window: Window): Promise<void> {
   const { page } = window;
   await administrator(boxes.at(i));
+  await signInDirectly(window, boxes.at(i), params.login);
   await page.goto(new URL("/admin/boxes", boxes.at(i).ready.http).href);
-  await enter(page, params.login);
   await page.getByText("Ce boîtier travaille seul").waitFor();
   await press(page, "Rejoindre un ensemble");
-  await see(window, "boxes-join");
+  await seeAlike(window, "boxes-join");
   await page.getByLabel("Jeton").fill(`npx quoin cluster join ${token.slice(0, 60)}\n${token.slice(60)}`);
   await press(page, "Rejoindre et redémarrer");
 }
@@ -72,7 +75,7 @@ async function emptyRemoved(boxes: Boxes, window: Window): Promise<void> {
   await enter(page, params.login);
   await press(page, "Vider ce boîtier");
   await page.getByLabel("Tapez box3 pour confirmer").fill("box3");
-  await see(window, "boxes-forget");
+  await seeAlike(window, "boxes-forget");
   await press(page, "Vider ce boîtier");
   await boxes.sees(2, ({ role }) => role === "alone", "it is new");
 }
@@ -87,7 +90,7 @@ async function goOnAlone(boxes: Boxes, window: Window): Promise<void> {
   const goOn = beside(page).getByRole("button", { name: "Continuer sans eux" });
   assert.ok(await goOn.isDisabled(), "its name is not typed");
   await page.getByLabel("Tapez box1 pour confirmer").fill("box1");
-  await see(window, "boxes-recover");
+  await seeAlike(window, "boxes-recover");
   await goOn.click();
   await boxes.sees(
     0,
@@ -101,37 +104,37 @@ test("begun, let in, joined, let decide, removed, emptied, recovered: each told 
   skip,
   timeout: 3 * browserTestMs,
 }, async (t) => {
-  await using boxes = await startBoxes(3);
+  await using boxes = await startBoxes(["hosted", "own", "hosted"]);
   const first = await consoleAt(t, boxes.at(0), {}, "/admin/boxes");
   const { page } = first;
   await page.getByText("Ce boîtier travaille seul").waitFor();
-  await see(first, "boxes-alone");
+  await seeAlike(first, "boxes-alone");
   await press(page, "Commencer un ensemble ici");
   await beside(page).getByText("Ce qui va se passer").waitFor();
   await see(first, "boxes-begin");
   await press(page, "Commencer et redémarrer");
   await page.getByText("Le boîtier redémarre.").waitFor();
   await page.getByText("L'ensemble est créé.").waitFor(patient);
-  await see(first, "boxes-begun");
+  await seeAlike(first, "boxes-begun");
 
   const token = await tokenFrom(first);
   const second = await openWindow(t, await openBrowser(t), {});
   await joinAt(boxes, 1, token, second);
   await second.page.getByText("Ce boîtier fait partie de l'ensemble.").waitFor(patient);
-  await see(second, "boxes-joined");
+  await seeAlike(second, "boxes-joined");
   // The former administrator of that box is unknown now; one of the cluster signs in.
   await enter(second.page, params.login);
   await row(second.page, "box1").waitFor(patient);
   await row(second.page, "box2").getByRole("link").click();
   await second.page.getByText("ouvrez la console d'un boîtier principal").waitFor();
-  await see(second, "boxes-observer");
+  await seeAlike(second, "boxes-observer");
 
   await page.getByText("box2 fait partie de l'ensemble.").waitFor(patient);
-  await see(first, "boxes-came");
+  await seeAlike(first, "boxes-came");
   await press(page, "Voir box2");
   await press(page, "En faire un boîtier principal");
   await page.getByText("Il y aura 2 boîtiers principaux. Aucun ne pourra tomber en panne.").waitFor();
-  await see(first, "boxes-promote");
+  await seeAlike(first, "boxes-promote");
   await press(page, "Faire de box2 un boîtier principal");
   await page.getByText("box2 redémarre et devient un boîtier principal.").waitFor(patient);
   await page.keyboard.press("Escape");
@@ -140,7 +143,7 @@ test("begun, let in, joined, let decide, removed, emptied, recovered: each told 
   const { token: third } = (await boxes.at(0).quoin("cluster", "token")) as { token: string };
   await boxes.at(2).quoin("cluster", "join", third);
   await row(page, "box3").getByText("Répond").waitFor(patient);
-  await see(first, "boxes-three");
+  await seeAlike(first, "boxes-three");
   await expectFromList(first);
   await row(page, "box3").getByRole("link").click();
   await see(first, "boxes-record");
@@ -179,8 +182,8 @@ test("what cannot be is refused in a sentence, and what is told fits a phone", {
     const window = await openWindow(t, browser, look);
     const { page } = window;
     const name = `boxes-${String(size)}-${language}-${scheme}`;
+    await signInDirectly(window, box, params.login);
     await page.goto(new URL("/admin/boxes", box.ready.http).href);
-    await enter(page, params.login, language);
     await press(page, language === "fr" ? "Rejoindre un ensemble" : "Join a cluster");
     await page.getByLabel(language === "fr" ? "Jeton" : "Token").fill("hello");
     await press(page, language === "fr" ? "Rejoindre et redémarrer" : "Join and restart");

@@ -4,7 +4,8 @@ import { join } from "node:path";
 import type { ClusterView } from "../../daemon/api/contract/cluster.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { freePort } from "../fakes/free-port.ts";
-import { type BoxProcess, hallConfig, newDirectory, pauseAfter, removeDirectory, startBoxProcess } from "./box-process.ts";
+import { type BoxProcess, hallConfig, pauseAfter, removeDirectory, startBoxProcess } from "./box-process.ts";
+import { startHostedBox } from "./hosted-box.ts";
 
 /** On a machine that runs three boxes, three etcds and other tests on two cores. */
 const patienceMs = 90_000;
@@ -37,7 +38,7 @@ function awake(pid: number): void {
   try {
     process.kill(pid, "SIGCONT");
   } catch {
-    // The process has ended.
+    // The process has ended, or the box has none.
   }
 }
 
@@ -56,21 +57,48 @@ export async function until<T>(look: () => Promise<T | undefined | false>, what:
   }
 }
 
-/** Starts boxes that are no cluster yet. `settings`: those of each beside the usual ones. `env`: environment of all. */
+/**
+ * A hosted box shares its process with others, at a fraction of the cost. A box that a test kills, pauses, starts again, gives an environment
+ * or whose log it reads needs its own.
+ */
+type Housing = "own" | "hosted";
+
+async function startHosted(config: string): Promise<BoxProcess> {
+  const box = await startHostedBox(config);
+  const { promise: exited, resolve } = Promise.withResolvers<number>();
+  return {
+    ...box,
+    exited,
+    pid: Number.NaN,
+    log: () => "(a hosted box has no log of its own)",
+    kill: () => Promise.reject(new Error("a hosted box cannot be killed")),
+    stop: async () => {
+      await box.stop();
+      resolve(0);
+      return exited;
+    },
+  };
+}
+
+/**
+ * Starts boxes that are no cluster yet; a number stands for so many with a process of their own. `settings`: those of each beside the usual
+ * ones. `env`: environment of all that have a process.
+ */
 export async function startBoxes(
-  count: number,
+  wanted: number | readonly Housing[],
   settings: readonly string[] = [],
   env: Readonly<Record<string, string>> = {},
 ): Promise<Boxes> {
+  const housings = typeof wanted === "number" ? Array.from({ length: wanted }, (): Housing => "own") : wanted;
   const all: BoxPlan[] = [];
-  for (let i = 1; i <= count; i++) {
+  for (let i = 1; i <= housings.length; i++) {
     const [listen, peers, client] = [await freePort(), await freePort(), await freePort()];
     const config = `${hallConfig}box: { name: box${i} }
 cluster: { listen: "127.0.0.1:${listen}", address: 127.0.0.1, etcdPeers: "127.0.0.1:${peers}", etcdClient: ${client} }
 ${settings[i - 1] ?? ""}
 `;
-    const data = await newDirectory();
-    all.push({ name: `box${i}`, data, config, env, box: await startBoxProcess({ data, config, env }) });
+    const box = housings[i - 1] === "hosted" ? await startHosted(config) : await startBoxProcess({ config, env });
+    all.push({ name: `box${i}`, data: box.data, config, env, box });
   }
   const at = (i: number): BoxProcess => (all[i] as BoxPlan).box;
   const view = (i: number): Promise<ClusterView> => at(i).client.call("GET /api/v1/cluster", {});

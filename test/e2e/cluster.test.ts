@@ -4,7 +4,7 @@ import { test } from "node:test";
 import type { ClusterBoxView } from "../../daemon/api/contract/cluster.ts";
 import { money } from "../../daemon/domain/money.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
-import { quoin } from "../daemon/cli/quoin.ts";
+import { quoin, quoinHere } from "../daemon/cli/quoin.ts";
 import { needs } from "../setup/tools.ts";
 import { addPerson } from "./box-process.ts";
 import { type Boxes, cluster, type BoxPlan, startBoxes, until } from "./boxes.ts";
@@ -33,7 +33,7 @@ const topUp = (boxes: Boxes, i: number, once: string, amount = 10_000): Promise<
   });
 
 const books = async (boxes: Boxes, i: number): Promise<string> => {
-  const { stdout, code, stderr } = await quoin(["ledger", "dump", "--data", boxes.all[i]?.data ?? "", "--json"]);
+  const { stdout, code, stderr } = await quoinHere(["ledger", "dump", "--data", boxes.all[i]?.data ?? "", "--json"]);
   assert.equal(code, 0, stderr);
   return stdout;
 };
@@ -140,7 +140,7 @@ test("an observer makes no money; cut off, it says so on every face and has all 
   skip: skip || needs("chromium-headless-shell"),
   timeout: patienceMs,
 }, async (t) => {
-  await using boxes = await startBoxes(2);
+  await using boxes = await startBoxes(["own", "hosted"]);
   await addPerson(boxes.at(0), { login: "amelie", name: "Amélie", card: "C0FFEE" });
   await administrator(boxes.at(0));
   await cluster(boxes, 1);
@@ -151,11 +151,11 @@ test("an observer makes no money; cut off, it says so on every face and has all 
 });
 
 test("a box with money on it joins nobody, and nothing of it is lost", { skip, timeout: patienceMs }, async () => {
-  await using boxes = await startBoxes(2);
+  await using boxes = await startBoxes(["hosted", "hosted"]);
   await boxes.at(0).quoin("cluster", "init");
   await addPerson(boxes.at(1), { login: "amelie", name: "Amélie", card: "C0FFEE" });
   const { token } = (await boxes.at(0).quoin("cluster", "token")) as { token: string };
-  const { stdout } = await quoin(["cluster", "join", token, "--data", boxes.all[1]?.data ?? "", "--json"]);
+  const { stdout } = await quoinHere(["cluster", "join", token, "--data", boxes.all[1]?.data ?? "", "--json"]);
   assert.equal(JSON.parse(stdout).code, "box-not-new");
   assert.equal(await credit(boxes, 1), 50_000);
 });

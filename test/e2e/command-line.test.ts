@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { testDocument } from "../../daemon/printing/printers/calibration.ts";
 import { ask, type ApiAnswer } from "../daemon/api/asking.ts";
-import { quoin, type CommandResult } from "../daemon/cli/quoin.ts";
+import { quoin, quoinHere, type CommandResult } from "../daemon/cli/quoin.ts";
 import { type BoxProcess, furnish, newDirectory, priced, printJob, removeDirectory, startBoxProcess, until } from "./box-process.ts";
 
 let box: BoxProcess;
@@ -22,14 +22,16 @@ after(async () => {
   await removeDirectory(box.data);
 });
 
-const at = (...args: string[]): Promise<CommandResult> => quoin([...args, "--data", box.data]);
+const at = (...args: string[]): Promise<CommandResult> => quoinHere([...args, "--data", box.data]);
+/** Runs a command as a process, with the parts that only `main.ts` supplies: exit code, settings, restore and the daemon. */
+const spawned = (...args: string[]): Promise<CommandResult> => quoin([...args, "--data", box.data]);
 
 test("a job is listed, released by command, charged for what came out, and verified in the books", async () => {
   await printJob(box.ready.ipp, testDocument("By command"));
   const number = String(await priced(box));
   const shown = (await at("job", "show", number, "--json")).json;
   assert.deepEqual([shown.login, shown.held, shown.title], ["amelie", true, "Homework"]);
-  const released = await at("job", "release", number, "--printer", "hall", "--json");
+  const released = await spawned("job", "release", number, "--printer", "hall", "--json");
   assert.equal(released.code, 0, released.stderr);
   assert.deepEqual([released.json.state, released.json.charged, released.json.impressions], ["completed", shown.price, shown.impressions]);
   assert.equal((await readdir(paper)).filter((name) => name.endsWith(".pdf")).length, 1);
@@ -44,7 +46,7 @@ test("the same key is the same top-up also after the box was killed and started 
   const first = await topUp();
   assert.equal(first.code, 0, first.stderr);
   await box.kill();
-  assert.equal((await at("user", "list")).code, 3);
+  assert.equal((await spawned("user", "list")).code, 3);
   box = await startBoxProcess({ data: box.data });
   assert.deepEqual((await topUp()).json, first.json);
   const other = await at("topup", "amelie", "2.00", "--reason", "cash", "--key", "till-17-0042");
@@ -78,15 +80,15 @@ test("the same key is the same release also after the job ended and the box was 
 
 test("a backup holds the people, their credit and their cards; a restore needs a stopped box and brings them back", async () => {
   const file = join(box.data, "monday.backup");
-  const written = await at("backup", file, "--json");
+  const written = await spawned("backup", file, "--json");
   assert.equal(written.code, 0, written.stderr);
   assert.doesNotMatch(await readFile(file, "utf8"), /C0FFEE/);
   const before = (await at("user", "show", "amelie", "--json")).json;
   assert.equal((await at("topup", "amelie", "3.00", "--reason", "after the backup")).code, 0);
-  const refused = await at("restore", file);
+  const refused = await spawned("restore", file);
   assert.deepEqual([refused.code, /already using this data/.test(refused.stderr)], [3, true]);
   assert.equal(await box.stop(), 0);
-  const restored = await at("restore", file, "--json");
+  const restored = await spawned("restore", file, "--json");
   assert.equal(restored.code, 0, restored.stderr);
   assert.equal((await at("ledger", "verify", "--json")).json.ok, true, "read from the files of the stopped box");
   box = await startBoxProcess({ data: box.data });
@@ -120,7 +122,7 @@ test("a terminal is used from a pipe to the last page", async () => {
 });
 
 test("doctor of a real box finds nothing that needs hands, and says so when a printer goes", async () => {
-  const well = await at("doctor", "--json");
+  const well = await spawned("doctor", "--json");
   assert.equal(well.code, 0, well.stdout);
   assert.equal((await at("printer", "add", "attic", "--uri", "ipp://127.0.0.1:65535/ipp/print", "--json")).json.reached, false);
   const ill = await at("doctor", "--json");
@@ -139,7 +141,7 @@ test("no printer is where the box itself listens", async () => {
 });
 
 test("a second box on the same data does not start, and the first does not notice", async () => {
-  const second = await at("run", "--http", "127.0.0.1:0", "--ipp", "127.0.0.1:0");
+  const second = await spawned("run", "--http", "127.0.0.1:0", "--ipp", "127.0.0.1:0");
   assert.deepEqual([second.code, second.stdout], [3, ""], second.stderr);
   assert.equal((await at("status", "--json")).json.box, box.ready.box);
 });

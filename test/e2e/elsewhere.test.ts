@@ -26,11 +26,11 @@ const forgotten = (boxes: Boxes): Promise<unknown> =>
   until(async () => (await Promise.all(boxes.all.map((_, i) => spooled(boxes, i)))).flat().length === 0, "no copy is left");
 
 test("sent at one box, released by card at another, printed and charged once", { skip, timeout: patienceMs }, async () => {
-  await using boxes = await startBoxes(3);
+  await using boxes = await startBoxes(["hosted", "hosted", "hosted"]);
   const printer = await startFakePrinter();
   try {
     await furnish(boxes.at(0), printer.uri);
-    // Two vote; the third observes, and is as good a place to print.
+    // One votes; the others observe, and are as good a place to print.
     await cluster(boxes, 1);
     let sent = 0;
     for (const [at, to] of [
@@ -58,7 +58,7 @@ test("of two cards at two boxes one prints; of a box that is away only what has 
   skip,
   timeout: patienceMs,
 }, async () => {
-  await using boxes = await startBoxes(3, ["spool: { secondCopyOn: [box3] }"]);
+  await using boxes = await startBoxes(["own", "own", "hosted"], ["spool: { secondCopyOn: [box3] }"]);
   const printer = await startFakePrinter();
   try {
     await furnish(boxes.at(0), printer.uri);

@@ -1,4 +1,4 @@
-// Tests many boxes that are expected from one list: 200 tokens, 199 clients of the join protocol and a real box that takes its name from
+// Tests many boxes that are expected from one list: 200 tokens, clients of the join protocol and a real box that takes its name from
 // the list.
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
@@ -9,12 +9,16 @@ import { systemClock } from "../../daemon/runtime/clock.ts";
 import { systemRandom, uuidv7 } from "../../daemon/runtime/random.ts";
 import { ownLevel } from "../../daemon/state/levels.ts";
 import { freePort } from "../fakes/free-port.ts";
+import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
-import { newDirectory, removeDirectory, startBoxProcess } from "./box-process.ts";
+import { newDirectory, removeDirectory } from "./box-process.ts";
 import { startBoxes, until } from "./boxes.ts";
+import { startHostedBox } from "./hosted-box.ts";
 
 const skip = needs("etcd");
 const count = 200;
+/** Clients that use their token; the others stay expected. */
+const arriving = isSweep ? count - 2 : 16;
 /** People plug boxes in side by side. */
 const atOnce = 8;
 
@@ -32,8 +36,8 @@ async function arrive(token: string): Promise<string> {
   return "refused" in answer ? (answer as JoinRefusal).refused : (answer.welcome.name ?? "");
 }
 
-test("200 boxes come from one list, each once, under its name", { skip, timeout: 240_000 }, async (t) => {
-  await using boxes = await startBoxes(1);
+test("200 boxes are expected from one list, and each that comes does so once, under its name", { skip, timeout: 240_000 }, async (t) => {
+  await using boxes = await startBoxes(["hosted"]);
   await boxes.at(0).quoin("cluster", "init");
   const directory = await newDirectory();
   t.after(() => removeDirectory(directory));
@@ -46,7 +50,8 @@ test("200 boxes come from one list, each once, under its name", { skip, timeout:
   const days = ((made["until"] as number) - systemClock.now()) / 86_400_000;
   assert.ok(days > 29.9 && days <= 30, `${days} days`);
 
-  const [real, late, ...others] = expected as [InvitedBox, InvitedBox, ...InvitedBox[]];
+  const [real, late, ...rest] = expected as [InvitedBox, InvitedBox, ...InvitedBox[]];
+  const [absent, others] = [rest.slice(0, -arriving), rest.slice(-arriving)];
   await boxes.at(0).quoin("cluster", "uninvite", late.name);
   assert.equal(await arrive(late.token), "join-token-unknown", "one that was taken back");
   const coming = [...others];
@@ -59,15 +64,16 @@ test("200 boxes come from one list, each once, under its name", { skip, timeout:
   assert.deepEqual(names.sort(), others.map(({ name }) => name).sort());
   assert.equal(await arrive(others[0]?.token ?? ""), "join-token-unknown", "a second time");
 
-  const data = await newDirectory();
-  t.after(() => removeDirectory(data));
-  const settings = `version: 1\ncluster: { listen: "127.0.0.1:${await freePort()}", address: 127.0.0.1 }\n`;
-  const box = await startBoxProcess({ data, config: settings });
-  t.after(() => box.stop());
+  const box = await startHostedBox(`version: 1\ncluster: { listen: "127.0.0.1:${await freePort()}", address: 127.0.0.1 }\n`);
+  t.after(async () => {
+    await box.stop();
+    await removeDirectory(box.data);
+  });
   await box.quoin("cluster", "join", real.token);
   await until(async () => {
     const { boxes: all } = await boxes.view(0);
     return all.some(({ name, place, state }) => name === real.name && place === real.place && state === "reached");
   }, "the real box works under its name");
-  assert.deepEqual((await boxes.at(0).quoin("cluster", "invited"))["boxes"], []);
+  const invited = (await boxes.at(0).quoin("cluster", "invited"))["boxes"] as readonly InvitedBox[];
+  assert.deepEqual(invited.map(({ name }) => name).sort(), absent.map(({ name }) => name).sort());
 });

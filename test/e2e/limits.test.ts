@@ -2,23 +2,24 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { documentOf } from "../../daemon/demo/documents.ts";
-import { quoin, type CommandResult } from "../daemon/cli/quoin.ts";
-import { type BoxProcess, furnish, newDirectory, priced, printJob, removeDirectory, startBoxProcess, until } from "./box-process.ts";
+import { quoinHere, type CommandResult } from "../daemon/cli/quoin.ts";
+import { furnish, newDirectory, priced, printJob, removeDirectory, until } from "./box-process.ts";
+import { type HostedBox, startHostedBox } from "./hosted-box.ts";
 
-let box: BoxProcess;
+let box: HostedBox;
 let paper: string;
 before(async () => {
-  box = await startBoxProcess();
+  box = await startHostedBox();
   paper = await newDirectory();
   await furnish(box, `folder:${paper}`);
 });
 after(async () => {
-  await box.kill();
+  await box.stop();
   await removeDirectory(paper);
   await removeDirectory(box.data);
 });
 
-const at = (...args: string[]): Promise<CommandResult> => quoin([...args, "--data", box.data]);
+const at = (...args: string[]): Promise<CommandResult> => quoinHere([...args, "--data", box.data]);
 const send = async (title: string, pages: number): Promise<string> => {
   const leaves = Array.from({ length: pages }, (_, i) => ({ heading: `${title}, page ${i + 1}`, lines: [] }));
   await printJob(box.ready.ipp, documentOf(leaves), "amelie", title);

@@ -2,7 +2,7 @@
 // and takes the place of another. No money is lost on the way.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { quoin } from "../daemon/cli/quoin.ts";
+import { quoinHere } from "../daemon/cli/quoin.ts";
 import { needs } from "../setup/tools.ts";
 import { addPerson } from "./box-process.ts";
 import { type Boxes, cluster, startBoxes, until } from "./boxes.ts";
@@ -17,7 +17,7 @@ interface CommandAnswer {
 }
 
 const ask = async (boxes: Boxes, i: number, ...args: string[]): Promise<CommandAnswer> => {
-  const { code, stdout, stderr } = await quoin([...args, "--data", boxes.all[i]?.data ?? "", "--language", "en"]);
+  const { code, stdout, stderr } = await quoinHere([...args, "--data", boxes.all[i]?.data ?? "", "--language", "en"]);
   return { code, text: stdout + stderr };
 };
 
@@ -56,7 +56,7 @@ test("one goes on alone, the lost follow it, another decides, one leaves and tak
   skip,
   timeout: patienceMs,
 }, async () => {
-  await using boxes = await startBoxes(3);
+  await using boxes = await startBoxes(["hosted", "own", "own"]);
   await addPerson(boxes.at(0), { login: "amelie", name: "Amélie", card: "C0FFEE" });
   await cluster(boxes, 2);
 

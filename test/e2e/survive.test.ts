@@ -1,13 +1,25 @@
-// Tests what a real box survives: flipped bytes, a backup put back elsewhere, a stop amid a release, a second daemon, a kill amid two
-// hundred submissions.
+// Tests what a real box survives: flipped bytes, a backup put back elsewhere, a stop amid a release, a second daemon, a kill amid many
+// submissions.
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
-import { cp, open, readdir, readFile, rm } from "node:fs/promises";
+import { cp, mkdir, open, readdir, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { type TestContext, test } from "node:test";
+import { after, type TestContext, test } from "node:test";
 import { testDocument } from "../../daemon/printing/printers/calibration.ts";
-import { quoin } from "../daemon/cli/quoin.ts";
-import { type BoxProcess, type TestBox, newDirectory, priced, printJob, removeDirectory, startInVain, until } from "./box-process.ts";
+import { quoin, quoinHere } from "../daemon/cli/quoin.ts";
+import { isSweep } from "../runner/sweeps.ts";
+import {
+  type BoxProcess,
+  type TestBox,
+  furnish,
+  newDirectory,
+  priced,
+  printJob,
+  removeDirectory,
+  startBoxProcess,
+  startInVain,
+  until,
+} from "./box-process.ts";
 import { again, hall, heldJobs, ownHall, person, printed, release } from "./hall.ts";
 import { contradictions } from "./stopped-box.ts";
 
@@ -29,18 +41,55 @@ function placesOf(bytes: Buffer, text: string): number[] {
 
 async function backedUp(t: TestContext, box: TestBox): Promise<string> {
   const file = join(await aside(t), "monday.backup");
-  const { code, stderr } = await quoin(["backup", file, "--data", box.data]);
+  const { code, stderr } = await quoinHere(["backup", file, "--data", box.data]);
   assert.equal(code, 0, stderr);
   return file;
 }
 
+interface StoppedBox {
+  readonly data: string;
+  readonly backup: string;
+  /** The books from before the last payment. */
+  readonly oldBooks: string;
+  readonly before: Awaited<ReturnType<typeof person>>;
+}
+
+const made: { directory?: string; box?: Promise<StoppedBox> } = {};
+after(async () => made.directory && removeDirectory(made.directory));
+
+/** A stopped box on which Amélie got five euros in one life and a sixth in the next, and a backup with all six. */
+async function makeStopped(): Promise<StoppedBox> {
+  const directory = (made.directory = await newDirectory());
+  const [data, backup, oldBooks] = [join(directory, "data"), join(directory, "monday.backup"), join(directory, "books.sqlite")];
+  await mkdir(data, { mode: 0o700 });
+  const first = await startBoxProcess({ data });
+  await furnish(first, `folder:${join(directory, "paper")}`);
+  await kept(first);
+  assert.equal(await first.stop(), 0);
+  await cp(join(data, "books.sqlite"), oldBooks);
+  const second = await startBoxProcess({ data });
+  await second.quoin("topup", "amelie", "1.00", "--reason", "later than the damage");
+  await kept(second);
+  await second.quoin("backup", backup);
+  const before = await person(second);
+  await kept(second);
+  assert.equal(await second.stop(), 0);
+  return { data, backup, oldBooks, before };
+}
+
+/** A copy of its data for each test. */
+async function stopped(t: TestContext): Promise<StoppedBox> {
+  const box = await (made.box ??= makeStopped());
+  const data = await aside(t);
+  await cp(box.data, data, { recursive: true });
+  return { ...box, data };
+}
+
 test("16 flipped bytes in the data file: named, kept aside, never served; a backup brings everything back", async (t) => {
-  const { box } = await ownHall(t);
-  const backup = await backedUp(t, box);
-  const before = await person(box);
-  assert.equal(await box.stop(), 0);
+  const box = await stopped(t);
+  const { backup, before } = box;
   const file = join(box.data, "store/store.lmdb");
-  await flip(file, placesOf(await readFile(file), '"balance":50000'));
+  await flip(file, placesOf(await readFile(file), '"balance":60000'));
   for (const start of [1, 2]) {
     const { code, said } = await startInVain(box.data);
     assert.equal(code, 3, `start ${start}`);
@@ -53,16 +102,13 @@ test("16 flipped bytes in the data file: named, kept aside, never served; a back
 });
 
 test("16 flipped bytes in the books: the box says so at its start, verify names the row, and a backup brings everything back", async (t) => {
-  const { box } = await ownHall(t);
-  await box.quoin("topup", "amelie", "1.00", "--reason", "later than the damage");
-  const backup = await backedUp(t, box);
-  const before = await person(box);
-  assert.equal(await box.stop(), 0);
+  const box = await stopped(t);
+  const { backup, before } = box;
   const file = join(box.data, "books.sqlite");
   await flip(file, placesOf(await readFile(file), '"reason":"cash"'));
   const damaged = await again(t, box.data);
   await until("the log to say so", async () => /the books do not verify/.test(damaged.log()) || undefined, 10_000);
-  const verified = await quoin(["ledger", "verify", "--data", box.data]);
+  const verified = await quoinHere(["ledger", "verify", "--data", box.data]);
   assert.deepEqual([verified.code, /Row \d+ /.test(verified.stdout + verified.stderr)], [1, true], verified.stdout + verified.stderr);
   assert.equal((await person(damaged)).balance, before.balance, "balances do not stand on the books");
   assert.equal(await damaged.stop(), 0);
@@ -75,21 +121,12 @@ for (const { story, put } of [
   { story: "lost", put: () => Promise.resolve() },
 ]) {
   test(`books ${story}: whole in themselves, and still told, for the accounts know better`, async (t) => {
-    const { box } = await ownHall(t);
-    const old = join(await aside(t), "books.sqlite");
-    await kept(box);
-    assert.equal(await box.stop(), 0);
-    const file = join(box.data, "books.sqlite");
-    await cp(file, old);
-    const second = await again(t, box.data);
-    await second.quoin("topup", "amelie", "1.00", "--reason", "cash");
-    await kept(second);
-    assert.equal(await second.stop(), 0);
+    const box = await stopped(t);
     for (const name of await readdir(box.data)) if (name.startsWith("books.sqlite")) await rm(join(box.data, name));
-    await put(old, file);
+    await put(box.oldBooks, join(box.data, "books.sqlite"));
     const life = await again(t, box.data);
     await until("the log to say so", async () => /the books do not verify/.test(life.log()) || undefined, 10_000);
-    const verified = await quoin(["ledger", "verify", "--data", box.data]);
+    const verified = await quoinHere(["ledger", "verify", "--data", box.data]);
     assert.equal(verified.code, 1);
     assert.match(verified.stdout + verified.stderr, /Account user\.\S+ stands at 60000 after its row 2; the books end at/);
     assert.equal((await person(life)).balance, 60_000);
@@ -171,7 +208,7 @@ test("a backup put back into a new directory: balances, cards and codes as befor
   assert.equal(copy.ready.box, box.ready.box, "it is the same box");
   assert.deepEqual(await person(copy), before.person);
   assert.deepEqual(await copy.rows(), before.rows, "the same books, hashes included");
-  assert.equal((await quoin(["ledger", "verify", "--data", data])).code, 0);
+  assert.equal((await quoinHere(["ledger", "verify", "--data", data])).code, 0);
   assert.equal((await copy.quoin("sim", "key", "482913#", "--terminal", "hall"))["state"], "list", "the code opens");
   await copy.quoin("sim", "key", "*", "--terminal", "hall");
   assert.equal((await copy.quoin("sim", "card", "C0FFEE", "--terminal", "hall"))["state"], "list", "the card opens");
@@ -213,22 +250,24 @@ test("a second daemon on the same data: it ends with 3 and a sentence, and the f
   await priced(box);
 });
 
-test("kill −9 amid two hundred submissions: every acknowledged job waits afterwards, once, and none comes twice", async (t) => {
+const [submissions, killedAfter] = isSweep ? [200, 120] : [40, 20];
+
+test(`kill −9 amid ${submissions} submissions: every acknowledged job waits afterwards, once, and none comes twice`, async (t) => {
   const { box } = await ownHall(t);
   const told = new Map<string, number>();
-  const titles = Array.from({ length: 200 }, (_, i) => `Leaflet ${i}`);
+  const titles = Array.from({ length: submissions }, (_, i) => `Leaflet ${i}`);
   const queue = titles.values();
   let killed: Promise<void> | undefined;
   const client = async (): Promise<void> => {
     for (const title of queue) {
       const number = await printJob(box.ready.ipp, testDocument(title), "amelie", title).catch(() => undefined);
       if (number !== undefined) told.set(title, number);
-      if (told.size >= 120) killed ??= box.kill();
+      if (told.size >= killedAfter) killed ??= box.kill();
     }
   };
   await Promise.all(Array.from({ length: 8 }, client));
   await killed;
-  assert.ok(told.size >= 120 && told.size < 200, `${told.size} were acknowledged before the kill`);
+  assert.ok(told.size >= killedAfter && told.size < submissions, `${told.size} were acknowledged before the kill`);
   assert.equal(new Set(told.values()).size, told.size, "every number once");
   const life = await again(t, box.data);
   const listed = await until("every acknowledged job", async () => {

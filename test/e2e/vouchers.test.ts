@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ProblemAnswer } from "../../daemon/cli/client.ts";
+import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import { addPerson } from "./box-process.ts";
 import { cluster, startBoxes, until } from "./boxes.ts";
@@ -11,15 +12,16 @@ test("ten cards, each typed at two boxes at once for two people: ten credits, an
   skip: needs("etcd"),
   timeout: 240_000,
 }, async () => {
-  await using boxes = await startBoxes(3);
-  await cluster(boxes, 3);
+  await using boxes = await startBoxes(isSweep ? 3 : ["hosted", "hosted"]);
+  const last = boxes.all.length - 1;
+  await cluster(boxes, boxes.all.length);
   await addPerson(boxes.at(0), { login: "amelie", name: "Amélie", card: "C0FFEE01" });
   await addPerson(boxes.at(0), { login: "hugo", name: "Hugo", card: "C0FFEE02" });
   const amount = 20_000;
   const { codes } = await boxes.at(0).client.call("POST /api/v1/vouchers", { body: { title: "Prix", amount: amount as never, count: 10 } });
   await until(
-    async () => (await boxes.at(2).client.call("GET /api/v1/vouchers", {})).batches[0]?.count === 10,
-    "the cards at the third box",
+    async () => (await boxes.at(last).client.call("GET /api/v1/vouchers", {})).batches[0]?.count === 10,
+    "the cards at the last box",
   );
   const redeem = (i: number, login: string, code: string): Promise<boolean> =>
     boxes
@@ -32,13 +34,13 @@ test("ten cards, each typed at two boxes at once for two people: ten credits, an
           return false;
         },
       );
-  const answers = await Promise.all(codes.map((code) => Promise.all([redeem(1, "amelie", code), redeem(2, "hugo", code)])));
+  const answers = await Promise.all(codes.map((code) => Promise.all([redeem(last - 1, "amelie", code), redeem(last, "hugo", code)])));
   assert.deepEqual(
     answers.map((pair) => pair.filter(Boolean).length),
     codes.map(() => 1),
   );
   const paid = async (i: number): Promise<number> =>
     (await person(boxes.at(i), "amelie")).balance + (await person(boxes.at(i), "hugo")).balance - 2 * 50_000;
-  for (const i of [0, 1, 2]) await until(async () => (await paid(i)) === 10 * amount, `the credit at box ${i + 1}`);
+  for (const i of boxes.all.keys()) await until(async () => (await paid(i)) === 10 * amount, `the credit at box ${i + 1}`);
   assert.equal((await boxes.at(1).client.call("GET /api/v1/ledger/verification", {})).ok, true);
 });
