@@ -3,18 +3,21 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { testDocument } from "../../daemon/printing/printers/calibration.ts";
 import type { Browser } from "playwright-core";
+import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import { addPerson, printJob, priced } from "./box-process.ts";
 import { openBrowser, openWindow, browserTestMs as timeout, savedText } from "./browser.ts";
 import { administrator, consoleAt, enter, params, password } from "./console.ts";
 import { sharedHall } from "./hall.ts";
+import { sharedConsole } from "./shared-console.ts";
 
 const skip = needs("chromium-headless-shell");
 const shared = sharedHall();
+const consoleOn = sharedConsole(shared);
 
-test("somebody signed out elsewhere is asked who they are; somebody whose right was taken is told so", { skip, timeout }, async (t) => {
+test("somebody signed out elsewhere is asked who they are; somebody whose right was taken is told so", { skip, timeout }, async () => {
   const { box } = await shared();
-  const { page } = await consoleAt(t, box);
+  const { page } = await consoleOn();
   await page.getByRole("heading", { name: "Bonjour Odile Marchand" }).waitFor();
   await box.client.call("PATCH /api/v1/users/{login}", { params, body: { roles: [] } });
   await page.getByText("cette page est réservée aux administrateurs").waitFor();
@@ -27,12 +30,11 @@ test("somebody signed out elsewhere is asked who they are; somebody whose right 
   await page.getByRole("heading", { name: "Connexion" }).waitFor();
 });
 
-test("the list of people is searched by the box, sorted, kept in the address and written to a file", { skip, timeout }, async (t) => {
+test("the list of people is searched by the box, sorted, kept in the address and written to a file", { skip, timeout }, async () => {
   const { box } = await shared();
-  const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/accounts");
   await addPerson(box, { login: "zoe", name: "=Zoé;1", card: "04FFEE11" });
   for (let n = 0; n < 120; n++) await box.client.call("POST /api/v1/users", { body: { login: `eleve${n}`, name: `Élève ${n}` } });
-  await page.reload();
+  const { page, picture, accessible } = await consoleOn("/admin/accounts");
   await page.getByRole("button", { name: "Afficher la suite" }).waitFor();
   await picture("admin-accounts");
   await accessible();
@@ -57,7 +59,7 @@ test("somebody who does not run the service is told so, and shown the way to the
   await enter(page, "amelie");
   await page.getByText("Amélie, cette page est réservée aux administrateurs.").waitFor();
   await picture("admin-not-yours");
-  await accessible();
+  if (isSweep) await accessible();
   await page.getByRole("link", { name: "Aller à mes impressions" }).click();
   await page.getByText("Envoyez un document pour l'imprimer.").waitFor();
 });
@@ -66,11 +68,12 @@ test("a language that is chosen stays", { skip, timeout }, async (t) => {
   const { box } = await shared();
   const { page } = await consoleAt(t, box, { language: "en" }, "/admin/accounts/amelie");
   await page.getByRole("cell", { name: "+€5.00" }).waitFor();
-  for (const [language, heading] of [
+  const choices = [
     ["Français", "Relevé"],
     ["English", "Statement"],
     ["Français", "Relevé"],
-  ] as const) {
+  ] as const;
+  for (const [language, heading] of isSweep ? choices : choices.slice(0, 1)) {
     await page.getByText(language).first().click();
     await page.getByRole("heading", { name: heading }).waitFor();
     await page.reload();
@@ -84,11 +87,11 @@ test("a language that is chosen stays", { skip, timeout }, async (t) => {
   await other.page.getByText("Connexion non chiffrée").waitFor();
 });
 
-test("on a phone the heads are in a drawer, and each row is a card", { skip, timeout }, async (t) => {
+test("on a phone the heads are in a drawer, and each row is a card", { skip, timeout }, async () => {
   const { box } = await shared();
   await printJob(box.ready.ipp, testDocument("Essay"), "amelie", "Rapport de stage");
   await priced(box);
-  const { page, picture, accessible } = await consoleAt(t, box, { size: "phone" });
+  const { page, picture, accessible } = await consoleOn("/admin", "phone");
   await page.getByRole("heading", { name: "Bonjour Odile Marchand" }).waitFor();
   await page.getByText("prête").waitFor();
   await picture("admin-phone-home");

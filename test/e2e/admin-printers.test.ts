@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { attribute, integer, keyword } from "../../daemon/ipp/protocol/build.ts";
 import { tags } from "../../daemon/ipp/protocol/message.ts";
+import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import { noIppeveprinter, startIppeveprinter } from "../fakes/ippeveprinter.ts";
 import { startFakePrinter } from "../fakes/printer.ts";
@@ -10,7 +11,8 @@ import { startPjlPrinter } from "../fakes/pjl-printer.ts";
 import { endedJobs, hallConfig } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
 import { consoleAt } from "./console.ts";
-import { hall, ownHall } from "./hall.ts";
+import { hall, ownHall, sharedHall } from "./hall.ts";
+import { moveTo, sharedConsole } from "./shared-console.ts";
 
 const skip = needs("chromium-headless-shell");
 
@@ -30,10 +32,11 @@ const supplies = [
   integer("marker-low-levels", 10, 10, 10, 10, 10, -1),
   integer("marker-high-levels", 100, 100, 100, 100, 100, 90),
 ];
+const shared = sharedHall({ printer: { supplies } });
+const consoleOn = sharedConsole(shared);
 
-test("toner and ink are shown with their level, what ends is said in a word and on the first page", { skip, timeout }, async (t) => {
-  const { box } = await hall(t, { printer: { supplies } });
-  const { page, picture, accessible } = await consoleAt(t, box);
+test("toner and ink are shown with their level, what ends is said in a word and on the first page", { skip, timeout }, async () => {
+  const { page, picture, accessible } = await consoleOn();
   const finding = page.getByText("hall : à remplacer bientôt");
   await finding.waitFor();
   assert.match((await finding.textContent()) ?? "", /<img src=x onerror=alert\(1\)> \(reste 0\s%\), Bac de récupération \(plein à 95\s%\)/);
@@ -57,11 +60,13 @@ test("toner and ink are shown with their level, what ends is said in a word and 
   await picture("admin-printers-supplies");
 });
 
-test("a test page comes out at the press of a button, or the reason is told; nobody pays, and the log knows who asked", {
+test("a test page comes out or the reason is told, nobody pays, the log knows who asked; a printer that moved is found again", {
   skip,
   timeout,
 }, async (t) => {
   const { box, printer } = await hall(t);
+  const moved = await startFakePrinter();
+  t.after(() => moved.close());
   const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/printers?open=hall");
   const button = page.getByRole("button", { name: "Imprimer une page de test" });
   await button.click();
@@ -84,35 +89,11 @@ test("a test page comes out at the press of a button, or the reason is told; nob
       ["test page", "odile", "printed"],
     ],
   );
-});
 
-test("of a printer that never says a word somebody says what it can, and its pages are made by that", { skip, timeout }, async (t) => {
-  const mute = await startPjlPrinter({ mute: true, pages: 1 });
-  t.after(() => mute.close());
-  const { box } = await hall(t, { box: { config: `${hallConfig}printers:\n  ports: [${mute.port}]\n` } });
-  const uri = `socket://127.0.0.1:${mute.port}`;
-  await box.client.call("PUT /api/v1/printers/{printer}", { params: { printer: "cave" }, body: { uri } });
-  const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/printers?open=cave");
-  const said = page.getByRole("group", { name: "Options inconnues" });
-  await said.getByLabel("Formats acceptés").selectOption("PCL 5");
-  await said.getByLabel("en couleur").uncheck();
-  await picture("admin-printer-mute");
-  await accessible();
-  await page.getByRole("button", { name: "Enregistrer et tester" }).click();
-  await page.getByRole("status").getByText("Options inconnues").waitFor();
-  await page.getByRole("button", { name: "Imprimer une page de test" }).click();
-  await page.getByText("Page de test imprimée sur cave.").waitFor({ timeout: 120_000 });
-  assert.match(mute.documents.at(-1)?.subarray(0, 200).toString("latin1") ?? "", /\x1bE/, "PCL, not PDF");
-});
-
-test("a printer that got another address is found around the box, and stays the printer it was", { skip, timeout }, async (t) => {
-  const { box, printer } = await hall(t);
-  const moved = await startFakePrinter();
-  t.after(() => moved.close());
-  await printer.close();
+  // The printer that does not answer has another address: it is found around the box, and stays the printer it was.
   const { uri } = await box.client.call("GET /api/v1/printers/{printer}", { params: { printer: "hall" } });
   await box.client.call("PUT /api/v1/printers/{printer}", { params: { printer: "hall" }, body: { uri } });
-  const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin");
+  await moveTo(page, "/admin");
   const searches: string[] = [];
   page.on("request", (request) => {
     const { pathname, search } = new URL(request.url());
@@ -131,7 +112,7 @@ test("a printer that got another address is found around the box, and stays the 
   await page.getByRole("button", { name: "Chercher des imprimantes" }).click();
   await page.getByRole("button", { name: "Quoin Fake Printer" }).click();
   await picture("admin-printer-moved", true);
-  await accessible();
+  if (isSweep) await accessible();
   await page.getByRole("button", { name: "Enregistrer et tester" }).click();
   await page.getByText("Imprimante trouvée : Quoin Fake Printer.").waitFor();
   const { printers } = await box.client.call("GET /api/v1/printers", {});
@@ -141,13 +122,34 @@ test("a printer that got another address is found around the box, and stays the 
   );
 });
 
+test("of a printer that never says a word somebody says what it can, and its pages are made by that", { skip, timeout }, async (t) => {
+  const mute = await startPjlPrinter({ mute: true, pages: 1 });
+  t.after(() => mute.close());
+  const { box } = await hall(t, { box: { config: `${hallConfig}printers:\n  ports: [${mute.port}]\n` } });
+  const uri = `socket://127.0.0.1:${mute.port}`;
+  await box.client.call("PUT /api/v1/printers/{printer}", { params: { printer: "cave" }, body: { uri } });
+  const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/printers?open=cave");
+  const said = page.getByRole("group", { name: "Options inconnues" });
+  await said.getByLabel("Formats acceptés").selectOption("PCL 5");
+  await said.getByLabel("en couleur").uncheck();
+  await picture("admin-printer-mute");
+  if (isSweep) await accessible();
+  await page.getByRole("button", { name: "Enregistrer et tester" }).click();
+  await page.getByRole("status").getByText("Options inconnues").waitFor();
+  await page.getByRole("button", { name: "Imprimer une page de test" }).click();
+  await page.getByText("Page de test imprimée sur cave.").waitFor({ timeout: 120_000 });
+  assert.match(mute.documents.at(-1)?.subarray(0, 200).toString("latin1") ?? "", /\x1bE/, "PCL, not PDF");
+});
+
 test("a printer that is switched on while the search stays open is proposed with its model, and is not added by that", {
   skip: skip || noIppeveprinter(),
   timeout,
 }, async (t) => {
   // This box listens on loopback alone, and so it searches nowhere else.
-  const { box } = await hall(t);
-  const { page } = await consoleAt(t, box, {}, "/admin/printers");
+  const { box } = await shared();
+  const { page } = await consoleOn("/admin/printers");
+  const added = async () => (await box.client.call("GET /api/v1/printers", {})).printers.map(({ name }) => name);
+  const before = await added();
   await page.clock.install();
   await page.getByRole("button", { name: "Ajouter une imprimante" }).first().click();
   const searched = page.waitForResponse("**/api/v1/discovery/printers");
@@ -158,22 +160,19 @@ test("a printer that is switched on while the search stays open is proposed with
   const proposed = page.getByRole("button", { name: `Quoin test ${new URL(printer.uri).port}` });
   await page.clock.fastForward(20_000);
   await proposed.getByText("Example Printer").waitFor({ timeout: 60_000 });
-  assert.deepEqual(
-    (await box.client.call("GET /api/v1/printers", {})).printers.map(({ name }) => name),
-    ["hall"],
-  );
+  assert.deepEqual(await added(), before);
 });
 
-test("one click switches a queue, another takes it back", { skip, timeout }, async (t) => {
-  const { box } = await hall(t);
-  const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/queues");
+test("one click switches a queue, another takes it back", { skip, timeout }, async () => {
+  const { box } = await shared();
+  const { page, picture, accessible } = await consoleOn("/admin/queues");
   const mode = async () => (await box.client.call("GET /api/v1/queues", {})).queues.map((queue) => queue.mode);
   assert.deepEqual(await mode(), ["pull"]);
   await page.getByRole("radiogroup", { name: "Quand imprimer les documents de school" }).getByText("directe").click();
   await page.getByText("school : directe.").waitFor();
   assert.deepEqual(await mode(), ["direct"]);
   await picture("admin-queue-switched");
-  await accessible();
+  if (isSweep) await accessible();
   await page.getByRole("button", { name: "Annuler" }).click();
   await page.getByText("Quand la personne présente sa carte").waitFor();
   assert.deepEqual(await mode(), ["pull"]);
@@ -198,5 +197,5 @@ test("other networks find the queues by lines for a name server, shown ready to 
   await page.getByRole("button", { name: "Vérifier le DNS" }).click();
   await page.getByText("il manque des lignes").waitFor();
   await picture("admin-queues-zone-checked");
-  await accessible();
+  if (isSweep) await accessible();
 });

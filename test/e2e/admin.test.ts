@@ -3,19 +3,23 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { testDocument } from "../../daemon/printing/printers/calibration.ts";
 import { startFakePrinter } from "../fakes/printer.ts";
+import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
-import { addPerson, printJob, removeDirectory, startBoxProcess } from "./box-process.ts";
+import { addPerson, printJob, removeDirectory } from "./box-process.ts";
 import { consoleAt, open } from "./console.ts";
 import { browserTestMs as timeout } from "./browser.ts";
 import { hall, heldJobs, person, pricedJobs, sharedHall } from "./hall.ts";
+import { sharedConsole } from "./shared-console.ts";
+import { startHostedBox } from "./hosted-box.ts";
 
 const skip = needs("chromium-headless-shell");
 const shared = sharedHall();
+const consoleOn = sharedConsole(shared);
 
 test("from an empty box to a printer, a queue, a terminal with its screen, all by the pages", { skip, timeout }, async (t) => {
-  const [box, printer] = await Promise.all([startBoxProcess(), startFakePrinter()]);
+  const [box, printer] = await Promise.all([startHostedBox(), startFakePrinter()]);
   t.after(async () => {
-    await box.kill();
+    await box.stop();
     await printer.close();
     await removeDirectory(box.data);
   });
@@ -44,12 +48,12 @@ test("from an empty box to a printer, a queue, a terminal with its screen, all b
   const [price] = (await box.client.call("GET /api/v1/prices", {})).prices;
   assert.deepEqual([price?.groups, price?.vat], [{ personnel: 500 }, 55]);
   await picture("admin-prices");
-  await accessible();
+  if (isSweep) await accessible();
 
   await open(page, "Imprimantes");
   await page.getByText("Aucune imprimante pour l'instant.").waitFor();
   await picture("admin-printers-empty");
-  await accessible();
+  if (isSweep) await accessible();
   await page.getByRole("button", { name: "Ajouter une imprimante" }).click();
   await page.getByLabel("Nom", { exact: true }).fill("hall");
   await page.getByLabel("Adresse", { exact: true }).fill(printer.uri);
@@ -57,22 +61,22 @@ test("from an empty box to a printer, a queue, a terminal with its screen, all b
   await page.getByRole("dialog", { name: "hall" }).waitFor();
   await page.getByRole("dialog").getByText("prête").waitFor();
   await picture("admin-printer");
-  await accessible();
+  if (isSweep) await accessible();
   await page.getByRole("dialog").getByRole("button", { name: "Fermer" }).click();
   await page.getByRole("cell", { name: /0,05 € \/ 0,20 €/ }).waitFor();
 
-  await open(page, "Imprimantes", "Files");
+  await open(page, "Files");
   await page.getByRole("button", { name: "Ajouter une file" }).click();
   await page.getByLabel("Nom", { exact: true }).fill("ecole");
   await page.getByRole("combobox", { name: "Imprimantes" }).click();
   await page.getByRole("option", { name: "hall" }).click();
   await page.keyboard.press("Tab");
   await picture("admin-queue-form");
-  await accessible();
+  if (isSweep) await accessible();
   await page.getByRole("dialog").getByRole("button", { name: "Ajouter une file" }).click();
   await page.getByText("/ipp/print/ecole").waitFor();
   await picture("admin-queues");
-  await accessible();
+  if (isSweep) await accessible();
   await page.getByRole("link", { name: "ecole" }).click();
   await page.getByRole("dialog").getByRole("button", { name: "Retirer" }).click();
   await page.getByText("La file ecole est retirée.").waitFor();
@@ -90,12 +94,12 @@ test("from an empty box to a printer, a queue, a terminal with its screen, all b
   assert.deepEqual(queue?.printers, ["hall", "cdi"], "a second printer is of use at once");
   await page.getByRole("dialog").getByRole("button", { name: "Fermer" }).click();
 
-  await open(page, "Imprimantes", "Terminaux");
+  await open(page, "Terminaux");
   await page.getByRole("link", { name: "hall" }).click();
   await page.getByRole("button", { name: "Lier un écran" }).click();
   assert.match(await page.getByLabel("Adresse de l'écran").inputValue(), /^http.*\/kiosk#.{20,}/);
   await picture("admin-terminal");
-  await accessible();
+  if (isSweep) await accessible();
   await page.getByRole("button", { name: "Délier" }).click();
   await page.getByText("Aucun écran pour l'instant.").waitFor();
   await page.getByRole("dialog").getByRole("button", { name: "Fermer" }).click();
@@ -103,15 +107,14 @@ test("from an empty box to a printer, a queue, a terminal with its screen, all b
   await open(page, "Accueil");
   await page.getByText("prête").first().waitFor();
   await picture("admin-home");
-  await accessible();
+  if (isSweep) await accessible();
 });
 
 test("a person is added, gets 5,00 € with a reason, a card and a code; the statement shows it; the account is closed", {
   skip,
-}, async (t) => {
+}, async () => {
   const { box } = await shared();
-  const { page, picture, accessible } = await consoleAt(t, box);
-  await open(page, "Personnes");
+  const { page, picture, accessible } = await consoleOn("/admin/accounts");
   await page.getByRole("link", { name: "Amélie" }).waitFor();
   await page.getByRole("button", { name: "Ajouter un utilisateur" }).click();
   await page.getByLabel("Identifiant").fill("karim");
@@ -143,7 +146,7 @@ test("a person is added, gets 5,00 € with a reason, a card and a code; the sta
   await page.getByRole("button", { name: "Définir" }).first().click();
   await page.getByText("Enregistré.").waitFor();
   await picture("admin-account");
-  await accessible();
+  if (isSweep) await accessible();
 
   await page.reload();
   await page.getByLabel(/Tapez karim/).fill("karim");
@@ -156,9 +159,9 @@ test("a person is added, gets 5,00 € with a reason, a card and a code; the sta
   await page.getByRole("link", { name: "Karim Benali" }).waitFor();
 });
 
-test("an answer that is lost on the way is asked for again, and the money is paid in once", { skip, timeout }, async (t) => {
+test("an answer that is lost on the way is asked for again, and the money is paid in once", { skip, timeout }, async () => {
   const { box } = await shared();
-  const { page, picture } = await consoleAt(t, box, {}, "/admin/accounts/amelie");
+  const { page, picture } = await consoleOn("/admin/accounts/amelie");
   await page.getByLabel("Montant").first().fill("2,50");
   await page.getByLabel("Motif", { exact: true }).fill("Espèces");
   let lost = 0;
@@ -180,12 +183,11 @@ test("jobs that wait are seen, assigned with a reason, released and deleted", { 
   for (const title of ["Rapport de stage", "Exposé", "Affiche"]) await printJob(box.ready.ipp, testDocument(title), "amelie", title);
   await printJob(box.ready.ipp, testDocument("Secret"), "stranger", "Secret");
   await pricedJobs(box, 3);
-  const { page, picture, accessible } = await consoleAt(t, box);
-  await open(page, "Impressions");
+  const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/jobs");
   await page.getByRole("link", { name: "Affiche" }).waitFor();
   await page.getByLabel("Choisir Affiche").check();
   await picture("admin-jobs");
-  await accessible();
+  if (isSweep) await accessible();
   await page.getByRole("button", { name: "Supprimer 1 impression" }).click();
   await page.getByLabel("Motif").fill("en double");
   await page.keyboard.press("Enter");
@@ -195,21 +197,21 @@ test("jobs that wait are seen, assigned with a reason, released and deleted", { 
   await page.getByRole("link", { name: "Exposé" }).click();
   await page.getByRole("button", { name: /Libérer sur hall · 0,30/ }).waitFor();
   await picture("admin-job");
-  await accessible();
+  if (isSweep) await accessible();
   await page.getByRole("button", { name: /Libérer sur hall/ }).click();
   await page.getByRole("dialog").getByText("imprimée", { exact: true }).waitFor();
   assert.equal((await person(box)).balance, 47_000);
   await page.getByRole("dialog").getByRole("button", { name: "Fermer" }).click();
 
-  await open(page, "Impressions", "Historique");
+  await open(page, "Historique");
   await page.getByRole("link", { name: "Exposé" }).waitFor();
   await picture("admin-ended");
-  await accessible();
-  await open(page, "Impressions", "Sans propriétaire");
+  if (isSweep) await accessible();
+  await open(page, "Sans propriétaire");
   await page.getByText("titre masqué").waitFor();
   assert.equal(await page.getByText("Secret").count(), 0);
   await picture("admin-unclaimed");
-  await accessible();
+  if (isSweep) await accessible();
   await page.getByText("titre masqué").click();
   await page.getByRole("combobox", { name: "Propriétaire" }).fill("kar");
   await page.getByRole("option", { name: "Karim Benali (karim)" }).click();
@@ -221,9 +223,9 @@ test("jobs that wait are seen, assigned with a reason, released and deleted", { 
   await page.getByRole("dialog").getByText("imprimée", { exact: true }).waitFor();
   assert.equal((await person(box, "karim")).balance, 47_000, "its cost is its owner's");
   await page.getByRole("dialog").getByRole("button", { name: "Fermer" }).click();
-  await open(page, "Impressions", "À vérifier");
+  await open(page, "À vérifier");
   await page.getByRole("heading", { name: "Impressions à vérifier" }).waitFor();
-  await accessible();
+  if (isSweep) await accessible();
 
   await open(page, "Argent", "Comptes");
   await page.getByRole("button", { name: "Vérifier maintenant" }).click();
@@ -232,7 +234,7 @@ test("jobs that wait are seen, assigned with a reason, released and deleted", { 
   await page.getByRole("option", { name: "Karim Benali (karim)" }).click();
   await page.getByRole("cell", { name: "débit" }).waitFor();
   await picture("admin-ledger");
-  await accessible();
+  if (isSweep) await accessible();
   await page.getByRole("link", { name: /· hall$/ }).click();
   await page
     .getByRole("dialog", { name: /^Impression \d+$/ })
@@ -242,12 +244,11 @@ test("jobs that wait are seen, assigned with a reason, released and deleted", { 
   await open(page, "Boîtiers");
   await page.getByText("lecteur de cartes").waitFor();
   await picture("admin-system");
-  await accessible();
+  if (isSweep) await accessible();
 });
 
-test("the menu fits a small laptop, whichever of its heads is unfolded", { skip, timeout }, async (t) => {
-  const { box } = await shared();
-  const { page, picture } = await consoleAt(t, box, { size: { width: 1280, height: 739 } });
+test("the menu fits a small laptop, whichever of its heads is unfolded", { skip, timeout }, async () => {
+  const { page, picture } = await consoleOn("/admin", { width: 1280, height: 739 });
   const menu = page.getByRole("navigation", { name: "Pages de la console" });
   const heads = menu.locator("a[data-open]");
   await heads.nth(7).waitFor();

@@ -8,9 +8,11 @@ import type { Page } from "playwright-core";
 import { noIppeveprinter, startIppeveprinter } from "../fakes/ippeveprinter.ts";
 import { startFakePrinter } from "../fakes/printer.ts";
 import { quoin } from "../daemon/cli/quoin.ts";
+import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import { type BoxProcess, newDirectory, removeDirectory, startBoxProcess, until } from "./box-process.ts";
 import { openBrowser, openWindow, sizes, browserTestMs as timeout, type Window } from "./browser.ts";
+import { takesPictures } from "./shared-browser.ts";
 
 const skip = needs("chromium-headless-shell");
 const secret = "a long enough secret";
@@ -32,8 +34,13 @@ class Hand {
   }
 }
 
+/** Outside a sweep, one page is seen in both languages and sizes, and two more by axe alone. */
+const shownWhole = "1-code-wrong";
+const checked = ["4-printer", "8-ready"];
+
 /** The page as it stands, in French and English, on a desk and a phone; axe once. */
 async function show({ page, picture, accessible }: Window, name: string): Promise<void> {
+  if (!(isSweep || takesPictures || name === shownWhole)) return checked.includes(name) ? accessible() : undefined;
   for (const language of ["en", "fr"] as const) {
     await page
       .getByRole("radiogroup")
@@ -215,21 +222,23 @@ test("another currency before money moved; two browsers, and the box restarted, 
   await one.page.getByRole("button", { name: "Back" }).click();
   await heading(one.page, "Network and time");
 
+  await two.page.close();
+
   const backup = join(box.data, "all.backup");
   await box.quoin("backup", backup);
   await box.stop();
   const after = await startBoxProcess({ data: box.data });
   t.after(() => after.kill());
-  const three = await openWindow(t, browser, { language: "en" });
-  await enter(three.page, after.ready.http);
-  await heading(three.page, "What a page costs");
-  await three.page.getByRole("button", { name: "Later" }).click();
-  await heading(three.page, "The first person");
-  await three.page.getByRole("button", { name: "Later" }).click();
-  await heading(three.page, "The box is ready");
-  await three.picture("first-run-8-ready-empty");
-  await three.page.getByRole("button", { name: "Open the console" }).click();
-  await heading(three.page, /Bernard/);
+  await one.page.context().clearCookies();
+  await enter(one.page, after.ready.http);
+  await heading(one.page, "What a page costs");
+  await one.page.getByRole("button", { name: "Later" }).click();
+  await heading(one.page, "The first person");
+  await one.page.getByRole("button", { name: "Later" }).click();
+  await heading(one.page, "The box is ready");
+  await one.picture("first-run-8-ready-empty");
+  await one.page.getByRole("button", { name: "Open the console" }).click();
+  await heading(one.page, /Bernard/);
   await after.stop();
 
   const restored = await newDirectory();
