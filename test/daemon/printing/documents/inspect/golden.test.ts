@@ -9,6 +9,7 @@ import { findProgram, findSandbox, scratchFolder } from "../../../../../daemon/r
 import { fixture, fixtureNames } from "../../../../fixtures/make.ts";
 import { needs } from "../../../../setup/tools.ts";
 import { inspectFixture, quietLog } from "./looking.ts";
+import { isSweep } from "../../../../runner/sweeps.ts";
 
 /** A bomb is given up after this; an honest document has a minute. */
 const bombTimeoutMs = 4_000;
@@ -24,8 +25,13 @@ async function inspectHonest(inspection: Inspection, name: string): ReturnType<t
 
 const names = fixtureNames();
 const honest = names.filter((name) => !name.includes("bomb"));
-const pdfs = honest.filter((name) => name.endsWith(".pdf"));
+/** The long documents, and those that the reader of the page tree refuses before any engine begins, meet each engine alone in the sweep. */
+const isLongOrUndrawn = (name: string): boolean =>
+  /^(scan-48mb|mixed-100|pages-100000|wide-tree|long-xref)\.pdf$/.test(name) || name.startsWith("endless-");
+const pdfs = honest.filter((name) => name.endsWith(".pdf") && (isSweep || !isLongOrUndrawn(name)));
 const pdfBombs = names.filter((name) => name.endsWith("bomb.pdf"));
+/** A program without end takes two time limits. The one that also writes pages stands for the one that only loops. */
+const psBombs = names.filter((name) => name.endsWith("bomb.ps") && (isSweep || name !== "loop-bomb.ps"));
 /** By the ending of a file: the program that makes a PDF of it. */
 const office = needs("soffice") || ((await findSandbox()).bubblewrap ? false : "needs a machine where bubblewrap works");
 const makers: Readonly<Record<string, string | false>> = {
@@ -62,6 +68,8 @@ for (const engine of ["auto", "pdfium", "poppler"] as const) {
     }
   });
 
+  // With both engines, each has one of the two tries at a bomb.
+  if (engine !== "auto" && !isSweep) continue;
   test(`a document that unpacks without end is refused by ${engine}`, { skip: engine === "poppler" && poppler === undefined }, async () => {
     const inspection = createInspection({ clock: systemClock, log: quietLog, settings: { engine, timeoutMs: bombTimeoutMs } });
     try {
@@ -90,19 +98,21 @@ test("a scan of 16 bits may be as long as any other: its plain pages are packed"
   }
 });
 
-test("a program without end is given up, and what it wrote takes no room from the next", { skip: missing("any.ps") }, async () => {
-  const inspection = createInspection({ clock: systemClock, log: quietLog, settings: { timeoutMs: bombTimeoutMs, inspectors: 1 } });
-  const before = readdirSync(scratchFolder);
-  try {
-    for (const name of names.filter((each) => each.endsWith("bomb.ps"))) {
+for (const name of psBombs) {
+  test(`${name}: a program without end is given up, and what it wrote takes no room from the next`, { skip: missing(name) }, async () => {
+    // The one that writes files ends at a full scratch folder. On a busy machine a short time limit would come first.
+    const limit = name === "file-bomb.ps" ? {} : { timeoutMs: bombTimeoutMs };
+    const inspection = createInspection({ clock: systemClock, log: quietLog, settings: { ...limit, inspectors: 1 } });
+    const before = readdirSync(scratchFolder);
+    try {
       const made = await fixture(name);
       const found = await inspectFixture(inspection, made);
       assert.ok(isRefusal(found), `${name} was taken`);
-      assert.equal(found.refused, made.refused, name);
-      assert.ok(!isRefusal(await inspectHonest(inspection, "onepage-a4.ps")), `after ${name}`);
+      assert.equal(found.refused, made.refused);
+      assert.ok(!isRefusal(await inspectHonest(inspection, "onepage-a4.ps")), "the next document is looked at");
+      assert.deepEqual(readdirSync(scratchFolder), before);
+    } finally {
+      await inspection.close();
     }
-    assert.deepEqual(readdirSync(scratchFolder), before);
-  } finally {
-    await inspection.close();
-  }
-});
+  });
+}
