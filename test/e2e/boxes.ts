@@ -58,8 +58,8 @@ export async function until<T>(look: () => Promise<T | undefined | false>, what:
 }
 
 /**
- * A hosted box shares its process with others, at a fraction of the cost. A box that a test kills, pauses, starts again, gives an environment
- * or whose log it reads needs its own.
+ * A hosted box shares its process with others, at a fraction of the cost. A box that a test kills, pauses, gives an environment or whose log
+ * it reads needs its own. A box that is started again has its own from then on.
  */
 type Housing = "own" | "hosted";
 

@@ -17,7 +17,7 @@ test("burnt and restored on a new box: the credit of the backup, sound books, an
   skip,
   timeout: 240_000,
 }, async (t) => {
-  await using boxes = await startBoxes(3);
+  await using boxes = await startBoxes(["own", "hosted", "hosted"]);
   const [burnt, survivor] = [boxes.at(0), boxes.at(1)];
   await addPerson(burnt, { login: "amelie", name: "Amélie", card: "C0FFEE" });
   await cluster({ ...boxes, all: boxes.all.slice(0, 2) } as Boxes, 1);

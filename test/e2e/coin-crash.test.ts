@@ -18,10 +18,12 @@ const people: readonly [Payer, Payer] = [
   { login: "hugo", name: "Hugo", card: "BADCAFE5" },
 ];
 /** In each of the two tests. */
-const coinsInAll = isSweep ? 250 : 30;
+const coinsInAll = isSweep ? 250 : 20;
 /** Two to three seconds a coin, with what goes wrong. */
-const options = { skip: needs("socat"), timeout: coinsInAll * 6_000 };
+const options = { skip: needs("socat"), timeout: 60_000 + coinsInAll * 6_000 };
 const coinsEach = 10;
+/** Outside sweeps the two mishaps take turns, so that two visits have both. */
+const kills = (chance: Chance, round: number): boolean => (isSweep ? chance.once(2) : round % 2 === 0);
 
 class Corridor {
   readonly data: string;
@@ -134,7 +136,7 @@ test("a box that is killed and a cable that is pulled lose no coin, and list non
   for (let round = 0; hall.count < coinsInAll; round++) {
     const chance = new Chance(7, round);
     await hall.visit(chance, async () => {
-      if (chance.once(2)) {
+      if (kills(chance, round)) {
         await hall.box.kill();
         await systemClock.sleep(chance.below(1_500));
         await hall.start();
@@ -157,7 +159,7 @@ test("coins that an acceptor forgets with its power are listed by their number",
     const chance = new Chance(11, round);
     await hall.visit(chance, async () => {
       hall.machine.power(false);
-      const dies = chance.once(2);
+      const dies = kills(chance, round);
       if (dies) await hall.box.kill();
       await systemClock.sleep(chance.below(1_000));
       hall.machine.power(true);

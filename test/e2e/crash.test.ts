@@ -21,8 +21,8 @@ const priceOf = [0, 500, 2500, 3000];
 const promisedMs = 120_000;
 /** Least share of the enumerated points that must be reached. At the others the release came to its end, and that was checked, too. */
 const leastReached = 0.75;
-/** Runs at once: one waits for its printer while another starts its box. */
-const lanesAtOnce = 2;
+/** Runs at once: one waits for its printer while another starts its box. Outside sweeps each kind has too few points for two. */
+const lanesAtOnce = isSweep ? 2 : 1;
 
 interface CrashSite {
   readonly printer: PrinterProcess;

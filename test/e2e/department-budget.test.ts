@@ -1,4 +1,4 @@
-// Tests the budget of a department at three real boxes: it is seen to move wherever somebody prints, and thirty people who print at once never
+// Tests the budget of a department at three real boxes: it is seen to move wherever somebody prints, and people who print at once never
 // get more pages than it has, also while a line is cut, and exactly as many once it is back.
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -10,10 +10,11 @@ import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import { printJob } from "./box-process.ts";
 
-const pages = isSweep ? 100 : 50;
-const people = Array.from({ length: 30 }, (_, i) => `person${i + 1}`);
+/** Each box is lent ten at least, and some are left over. */
+const pages = isSweep ? 100 : 32;
+const people = Array.from({ length: isSweep ? 30 : 12 }, (_, i) => `person${i + 1}`);
 /** Documents of one page for each person: together more than the department has. */
-const documents = isSweep ? 4 : 2;
+const documents = isSweep ? 4 : 3;
 
 interface Line {
   readonly used: number;
@@ -90,7 +91,7 @@ async function printAll(site: Site, round: string): Promise<void> {
   await Promise.all(asked);
 }
 
-test("a department's pages are counted at every box, and thirty people never print more than it has, with a line cut too", {
+test(`a department's pages are counted at every box, and ${people.length} people never print more than it has, with a line cut too`, {
   skip: needs("etcd"),
   timeout: 400_000,
 }, async (t) => {

@@ -8,9 +8,10 @@ import { type TestContext, test } from "node:test";
 import { promisify } from "node:util";
 import { testDocument } from "../../daemon/printing/printers/calibration.ts";
 import { sniff } from "../../daemon/printing/documents/sniff.ts";
-import { quoin } from "../daemon/cli/quoin.ts";
+import { quoinHere } from "../daemon/cli/quoin.ts";
 import { startFakePrinter } from "../fakes/printer.ts";
 import { grainyPdf } from "../fixtures/pdf-documents.ts";
+import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import {
   type TestBox,
@@ -83,7 +84,8 @@ const held = async (box: TestBox): Promise<string[]> => {
 const balance = async (box: TestBox): Promise<number> =>
   (await box.client.call("GET /api/v1/users/{login}", { params: { login: "amelie" } })).balance;
 
-for (const kind of ["tmpfs", "ext4"] as const) {
+// The last test of this file fills an ext4 in every run.
+for (const kind of isSweep ? (["tmpfs", "ext4"] as const) : (["tmpfs"] as const)) {
   test(`a full ${kind}: refused in a sentence, nothing acknowledged is lost, and work goes on once there is room`, {
     skip: needs("root"),
   }, async (t) => {
@@ -113,7 +115,7 @@ for (const kind of ["tmpfs", "ext4"] as const) {
         },
       );
     }
-    const topUp = await quoin(["topup", "amelie", "1.00", "--reason", "on a full disk", "--data", disk.mount]);
+    const topUp = await quoinHere(["topup", "amelie", "1.00", "--reason", "on a full disk", "--data", disk.mount]);
     if (topUp.code === 0) money += 10_000;
     else assert.match(topUp.stderr, /room|full|can't be reached/i);
     await release(box);
@@ -132,7 +134,7 @@ for (const kind of ["tmpfs", "ext4"] as const) {
     );
     acknowledged.push("After");
     const later = await until("a top-up to be taken again", async () => {
-      const { code } = await quoin(["topup", "amelie", "1.00", "--reason", "room again", "--data", disk.mount]);
+      const { code } = await quoinHere(["topup", "amelie", "1.00", "--reason", "room again", "--data", disk.mount]);
       return code === 0 ? true : undefined;
     });
     if (later) money += 10_000;

@@ -136,7 +136,7 @@ test("three boxes: a notification five times, two at once at two of them, one af
   skip: needs("etcd"),
   timeout: 240_000,
 }, async (t) => {
-  await using boxes = await startBoxes(3);
+  await using boxes = await startBoxes(["own", "hosted", "hosted"]);
   await administrator(boxes.at(0));
   await cluster(boxes, 3);
   const stripe = await stripeOf(t);

@@ -140,7 +140,7 @@ test("a box of a cluster shows the titles of the others' documents, and no disk 
 }, async (t) => {
   const printer = await startFakePrinter();
   t.after(() => printer.close());
-  await using boxes = await startBoxes(2);
+  await using boxes = await startBoxes(["hosted", "hosted"]);
   await furnish(boxes.at(0), printer.uri);
   await cluster(boxes, 1);
   await printJob(boxes.at(0).ready.ipp, testDocument("x"), "amelie", "Shared-4716");

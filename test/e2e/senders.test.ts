@@ -8,9 +8,9 @@ import { operations, statuses } from "../../daemon/ipp/protocol/codes.ts";
 import { tags } from "../../daemon/ipp/protocol/message.ts";
 import { testDocument } from "../../daemon/printing/printers/calibration.ts";
 import { type IppRequest, ask, type IppAnswer, integerValue, jobId, names } from "../daemon/ipp/exchange.ts";
-import { quoin } from "../daemon/cli/quoin.ts";
+import { quoinHere } from "../daemon/cli/quoin.ts";
 import { pwgFile, urfFile } from "../fixtures/raster-bytes.ts";
-import { type TestBox, endedJobs, until } from "./box-process.ts";
+import { type TestBox, endedJobs, hallConfig, until } from "./box-process.ts";
 import { hall, heldJobs, keys, ownHall, person, pricedJobs, printed, release, says, screen } from "./hall.ts";
 
 type Queue = { readonly mode: "direct" | "pull" | "tracked"; readonly least?: "none" | "named" | "proven" };
@@ -32,7 +32,7 @@ const basic = (login: string, password: string): Record<string, string> => ({
 
 /** A box that listens on ipps, too, and where Amélie has a password. */
 async function secureHall(t: TestContext) {
-  const all = await ownHall(t, { box: { args: ["--ipps", "127.0.0.1:0"] } });
+  const all = await hall(t, { box: { config: `${hallConfig}listen: { ipps: "127.0.0.1:0" }\n` } });
   await all.box.client.call("PUT /api/v1/users/{login}/password", { params: { login: "amelie" }, body: { password: "correct horse" } });
   return { ...all, ipp: portOf(all.box.ready.ipp), ipps: portOf(all.box.ready.ipps) };
 }
@@ -100,11 +100,11 @@ test("below a queue's least a job is nobody's: in no list, never released, until
   await box.quoin("sim", "card", "C0FFEE", "--terminal", "hall");
   assert.match(await screen(box), /Nothing to print/);
   await box.quoin("sim", "key", "*", "--terminal", "hall");
-  const forced = await quoin(["job", "release", number, "--printer", "hall", "--data", box.data]);
+  const forced = await quoinHere(["job", "release", number, "--printer", "hall", "--data", box.data]);
   assert.deepEqual([forced.code, /This job has no owner/.test(forced.stderr)], [1, true], forced.stderr);
-  const unexplained = await quoin(["job", "assign", number, "amelie", "--data", box.data]);
+  const unexplained = await quoinHere(["job", "assign", number, "amelie", "--data", box.data]);
   assert.equal(unexplained.code, 2, "a reason is asked for");
-  const assigned = await quoin(["job", "assign", number, "amelie", "--reason", "she showed me the page", "--data", box.data, "--json"]);
+  const assigned = await quoinHere(["job", "assign", number, "amelie", "--reason", "she showed me the page", "--data", box.data, "--json"]);
   assert.equal(assigned.code, 0, assigned.stderr);
   const audit = await until("the audit", async () =>
     (await box.rows()).find((row): row is AuditRow => row.kind === "audit" && row.act === "job assigned"),
@@ -169,7 +169,7 @@ test("with a PIN it comes out once that is typed, beside the card; the sheet wit
   await ask(portOf(box.ready.ipp), print("school", { operation, job: [keyword("job-sheets", "standard")] }));
   const [job] = await pricedJobs(box, 1);
   assert.deepEqual(job?.reasons, ["job-release-wait", "job-password-wait"]);
-  const byCommand = await quoin(["job", "release", String(job?.number), "--printer", "hall", "--data", box.data]);
+  const byCommand = await quoinHere(["job", "release", String(job?.number), "--printer", "hall", "--data", box.data]);
   assert.match(byCommand.stderr, /has a PIN/);
   await box.quoin("sim", "card", "C0FFEE", "--terminal", "hall");
   await says(box, /1 document to print.*PIN/);
@@ -192,6 +192,7 @@ const drawn = {
   pixel: (x: number) => (x % 9 ? [255, 255, 255] : [60, 60, 60]),
 } as const;
 const three = [drawn, drawn, drawn];
+const pwg = pwgFile(three);
 /**
  * Systems of clients: the name of the user, a question before the job, and the document's format. None of these systems is here: order and
  * formats follow their documentation.
@@ -199,8 +200,8 @@ const three = [drawn, drawn, drawn];
 const systems = [
   { system: "macOS", user: "amelie-brunel", validates: true, format: "application/pdf", document: testDocument("Essay") },
   { system: "iOS", user: "mobile", validates: true, format: "image/urf", document: urfFile(three) },
-  { system: "Android", user: "anonymous", validates: true, format: "image/pwg-raster", document: pwgFile(three) },
-  { system: "Windows", user: "LAPTOP-7\\Propriétaire", validates: false, format: "image/pwg-raster", document: pwgFile(three) },
+  { system: "Android", user: "anonymous", validates: true, format: "image/pwg-raster", document: pwg },
+  { system: "Windows", user: "LAPTOP-7\\Propriétaire", validates: false, format: "image/pwg-raster", document: pwg },
   { system: "ChromeOS", user: "chronos", validates: false, format: "application/pdf", document: testDocument("Essay") },
 ] as const;
 

@@ -29,7 +29,7 @@ test("refused at another box, and refused while it was cut off: the timeline say
   skip: needs("etcd"),
   timeout: 240_000,
 }, async (t) => {
-  await using boxes = await startBoxes(2);
+  await using boxes = await startBoxes(["own", "hosted"]);
   const printer = await startFakePrinter();
   t.after(() => printer.close());
   await furnish(boxes.at(0), printer.uri);
