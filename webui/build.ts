@@ -2,7 +2,8 @@
 import { createHash } from "node:crypto";
 import { glob, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { brotliCompressSync, gzipSync } from "node:zlib";
+import { promisify } from "node:util";
+import { brotliCompress, gzipSync } from "node:zlib";
 import { buildHelp } from "./help/build-help.ts";
 
 const root = join(import.meta.dirname, "..");
@@ -13,8 +14,8 @@ const sources = ["webui/**/*.{ts,tsx,css,html,svg,webmanifest,json,md,webp}", "d
 const wanted = await hashOfSources();
 if ((await readFile(stamp, "utf8").catch(() => "")) !== wanted) {
   process.stderr.write("quoin: building the pages (only this once)\n");
-  const { build } = await import("vite");
-  await build({ configFile: join(import.meta.dirname, "vite.config.ts"), logLevel: "warn" });
+  const [{ build }, { configOf, pages }] = await Promise.all([import("vite"), import("./vite.config.ts")]);
+  for (const page of pages) await build(configOf(page));
   await buildHelp(join(import.meta.dirname, "dist"));
   await compress();
   await writeFile(stamp, wanted);
@@ -23,12 +24,15 @@ if ((await readFile(stamp, "utf8").catch(() => "")) !== wanted) {
 /** Once here instead of with every answer: a box has better things to do. Fonts are compressed as they come. */
 async function compress(): Promise<void> {
   const assets = join(import.meta.dirname, "dist", "assets");
-  for await (const name of glob("*.{js,css}", { cwd: assets })) {
-    const file = join(assets, name);
-    const bytes = await readFile(file);
-    await writeFile(`${file}.gz`, gzipSync(bytes, { level: 9 }));
-    await writeFile(`${file}.br`, brotliCompressSync(bytes));
-  }
+  const names = await Array.fromAsync(glob("*.{js,css}", { cwd: assets }));
+  await Promise.all(
+    names.map(async (name) => {
+      const file = join(assets, name);
+      const bytes = await readFile(file);
+      await writeFile(`${file}.gz`, gzipSync(bytes, { level: 9 }));
+      await writeFile(`${file}.br`, await promisify(brotliCompress)(bytes));
+    }),
+  );
 }
 
 async function hashOfSources(): Promise<string> {

@@ -14,22 +14,21 @@ const mostNamed = 12;
 interface Chunk {
   readonly code: string;
   readonly imports: readonly string[];
-  readonly dynamicImports: readonly string[];
   readonly facadeModuleId: string | null;
   readonly modules: Readonly<Record<string, { readonly renderedLength: number }>>;
 }
 
-/** Writes `dist/.weights.json`: the check compares it with the limits (`test/runner/budgets.ts`). */
+/** Writes `dist/.weight-FACE.json`: the check compares it with the limits (`test/runner/budgets.ts`). */
 export function weights(): Plugin {
   return {
     name: "quoin-weights",
     generateBundle(_options, bundle) {
       const chunks = new Map(Object.values(bundle).flatMap((file) => (file.type === "chunk" ? [[file.fileName, file as Chunk]] : [])));
-      const faces = [...chunks.values()].flatMap((chunk) => {
+      for (const chunk of chunks.values()) {
         const face = /webui\/(\w+)\/index\.html$/.exec(chunk.facadeModuleId ?? "")?.[1];
-        return face === undefined ? [] : [weightOf(face, chunk, chunks)];
-      });
-      this.emitFile({ type: "asset", fileName: ".weights.json", source: JSON.stringify(faces) });
+        if (face === undefined) continue;
+        this.emitFile({ type: "asset", fileName: `.weight-${face}.json`, source: JSON.stringify(weightOf(face, chunk, chunks)) });
+      }
     },
   };
 }
@@ -44,7 +43,7 @@ function weightOf(face: string, entry: Chunk, chunks: ReadonlyMap<string, Chunk>
   fetch(entry);
   // The first sentences come with every page; the French ones are the longer.
   const words = (chunk: Chunk | undefined): boolean => chunk?.facadeModuleId?.endsWith(`words/fr.ts?first=${face}`) ?? false;
-  const sentences = entry.dynamicImports.map((name) => chunks.get(name)).find(words);
+  const sentences = [...chunks.values()].find(words);
   if (!sentences) throw new Error(`the first sentences of ${face} are not found among its scripts`);
   fetch(sentences);
   const parts = new Map<string, number>();

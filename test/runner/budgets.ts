@@ -1,5 +1,5 @@
 // Limits for the weight of pages: a phone in a corridor has to fetch and read their script.
-import { readFile } from "node:fs/promises";
+import { glob, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Weight } from "../../webui/weights.ts";
 
@@ -7,7 +7,8 @@ import type { Weight } from "../../webui/weights.ts";
 export const budgets: Readonly<Record<string, number>> = { portal: 150, kiosk: 150, admin: 300 };
 
 export async function weightsOf(root: string): Promise<readonly Weight[]> {
-  return JSON.parse(await readFile(join(root, "webui/dist/.weights.json"), "utf8")) as readonly Weight[];
+  const files = await Array.fromAsync(glob("webui/dist/.weight-*.json", { cwd: root }));
+  return Promise.all(files.map(async (file) => JSON.parse(await readFile(join(root, file), "utf8")) as Weight));
 }
 
 /** Report of pages over their limits; empty when there is none. */

@@ -1,8 +1,8 @@
 // Entry point of the console: the page for administrators; on a new box the first run comes before it.
+import { show } from "../shared/root.tsx";
 import type { ReactNode } from "react";
 import { Route, Switch, useSearchParams } from "wouter";
 import { lazySection } from "../shared/lazy-section.tsx";
-import { show } from "../shared/root.tsx";
 import { useWords } from "../shared/words.tsx";
 import { sessionAsked, SignedIn } from "../shared/session.tsx";
 import { Undoing } from "../shared/undo.tsx";

@@ -1,6 +1,6 @@
 // Entry point of the screen beside a printer.
-import "./tokens.css";
 import { show } from "../shared/root.tsx";
+import "./tokens.css";
 import { catalogues } from "./sentences.ts";
 import { Kiosk } from "./kiosk.tsx";
 

@@ -1,6 +1,6 @@
 // Entry point of the portal; three of its pages are for visitors who are not signed in.
-import { lazySection } from "../shared/lazy-section.tsx";
 import { show } from "../shared/root.tsx";
+import { lazySection } from "../shared/lazy-section.tsx";
 import { sessionAsked, SignedIn } from "../shared/session.tsx";
 import "../shared/thumbs.css";
 import { catalogues } from "./sentences.ts";

@@ -1,6 +1,6 @@
 // Keeps the pages themselves, so that an installed Quoin opens without the box and says so; what the box says is never kept.
 const shelf = "quoin-pages";
-/** A build has some eighty; those of older builds go first. */
+/** The pages in one language have some 130; those of older builds go first. */
 const mostKept = 160;
 const faces = ["/", "/admin", "/kiosk"];
 
