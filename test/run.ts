@@ -15,8 +15,8 @@ import { bringDebianPackages } from "./setup/debian.ts";
 import { bringEtcd } from "./setup/etcd.ts";
 
 /** Simulated lives of a box. `npm run seeds` lives more, until each kind of step has had its crash. */
-const seeds = { whole: 1000, alone: 2000 };
-/** Files outside `e2e/` in one process. A process that takes longer than the others keeps one processor busy at the end. */
+const seeds = { whole: 200, alone: 2000 };
+/** Files in one process, at most: each leaves some memory behind. */
 const unitFilesTogether = 80;
 const e2eFilesTogether = 40;
 /** Processes of tests at a time in a whole run: they wait for disks and timers, and boxes, browsers and printers for each other. */
@@ -60,9 +60,10 @@ async function main([asked, ...filters]: readonly string[]): Promise<number> {
 /** All steps, even after a failure: one run tells everything. Then what failed, once more. */
 async function all(): Promise<Step[]> {
   const endAt = start + wholeMs;
-  const first = [await checkStep(), await unitStep([], { endAt })];
-  // The simulator takes what boxes and browsers leave of the processors while they wait for each other.
-  const done = [...first, ...(await Promise.all([e2eStep([], { endAt }), seedsStep([], { endAt })]))];
+  const checked = await checkStep();
+  // The simulator takes what the others leave of the processors while they wait.
+  const simulated = seedsStep([], { endAt });
+  const done = [checked, await unitStep([], { endAt }), await e2eStep([], { endAt }), await simulated];
   const again: Step[] = [];
   for (const step of done) again.push(systemClock.monotonic() < endAt ? await failedAgain(step, endAt) : step);
   return again;

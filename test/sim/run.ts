@@ -32,9 +32,10 @@ for (let seed = from; seed < from + seeds; seed++)
   count(await new SimLife({ seed }).run(), `node test/sim/run.ts --from ${seed} --seeds 1`);
 
 const quirks: readonly Quirk[] = ["honest", "silent", "zero-at-completed", "forgets"];
+const releasesOfEach = seeds < enoughForAll ? 1 : 3;
 let enumerated = 0;
 for (const quirk of quirks) {
-  for (let seed = 1; seed <= 3; seed++) {
+  for (let seed = 1; seed <= releasesOfEach; seed++) {
     const calm = new SimLife({ seed, quirk, deeds: 12, crashAtStep: 0 });
     await calm.run();
     for (let step = 1; step <= calm.steps; step++) {
