@@ -70,7 +70,7 @@ test("a client generated from openapi.json compiles, and calls the box with its 
   await writeFile(join(home, "tsconfig.json"), JSON.stringify(tsconfig));
   await writeFile(join(home, "program.ts"), program);
   await symlink(modules, join(home, "node_modules"));
-  const compiled = await run(join(modules, ".bin", "tsc"), ["-p", home]).catch((error: { stdout: string }) => error);
+  const compiled = await run(join(modules, "typescript-7/bin/tsc"), ["-p", home]).catch((error: { stdout: string }) => error);
   assert.equal(compiled.stdout, "");
   const { stdout } = await run(process.execPath, [join(home, "program.ts"), box.ready.http, token]);
   assert.deepEqual(JSON.parse(stdout), ["o'hare", "", 12_500, 12_500, "no-such-thing", "checking"]);
