@@ -2,7 +2,7 @@
 import { globSync } from "node:fs";
 import { sep } from "node:path";
 import { systemClock } from "../../daemon/runtime/clock.ts";
-import { fileReport } from "./report.ts";
+import { fileReport, sharedFailureReport } from "./report.ts";
 import { type FileResult, fileResult } from "./results.ts";
 import { type FileRun, TestProcess } from "./test-process.ts";
 import { heavyFirst } from "./weights.ts";
@@ -41,6 +41,11 @@ export async function runTests(root: string, files: readonly string[], options: 
     show?.(fileReport(resultOf(ran), ran.records, ran.end.output));
   };
 
+  const announced = (again: readonly string[], output: string): readonly string[] => {
+    show?.(sharedFailureReport(again, output));
+    return again;
+  };
+
   const runAlone = async (file: string): Promise<void> => {
     if (timeLeft() <= 0) return count({ file, records: [], end: { code: 1, output: "", late: true } });
     const tests = new TestProcess(root, env);
@@ -59,13 +64,14 @@ export async function runTests(root: string, files: readonly string[], options: 
       const { isComplete, failures } = resultOf(ran);
       if (isComplete) count(ran);
       if (failures.length > 0) {
-        await tests.end();
+        const { output } = await tests.end();
         // An error that no test owns may be a late one of the file before.
-        return isComplete ? [] : begun.slice(-2);
+        return isComplete ? [] : announced(begun.slice(-2), ran.end.output + output);
       }
       if (begun.length === filesTogether) break;
     }
-    return (await tests.end()).code === 0 ? [] : begun.slice(-1);
+    const { code, output } = await tests.end();
+    return code === 0 ? [] : announced(begun.slice(-1), output);
   };
 
   const work = async (): Promise<void> => {

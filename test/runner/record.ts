@@ -38,6 +38,8 @@ export default async function* record(events: AsyncIterable<TestEvent>): AsyncGe
     const event = data as Event;
     const file = fileOf.get(event.testId) ?? event.name;
     if (type === "test:start") fileOf.set(event.testId, fileOf.get(event.parentId ?? 0) ?? event.name);
+    // An error after the end of its test is told only so, when the process ends.
+    if (type === "test:diagnostic" && data.message.startsWith("Error")) yield `${data.message}\n`;
     const line = recorded(type, event, file);
     if (line !== undefined) write(line);
     if (event.nesting === 0 && (type === "test:pass" || type === "test:fail")) {

@@ -21,6 +21,10 @@ export function fileReport({ file, passed, skipped, failures }: FileResult, reco
   return `${[...untold, summary, ...wrote].join("\n")}\n`;
 }
 
+/** Names the files that run again because the process they shared failed outside any test. */
+export const sharedFailureReport = (files: readonly string[], output: string): string =>
+  `a shared process failed; once more, each in its own: ${files.join(", ")}\n${indented(output.slice(-shownCharacters))}\n`;
+
 const seconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`;
 
 const indented = (text: string): string => text.trimEnd().replaceAll(/^/gm, "    ");
