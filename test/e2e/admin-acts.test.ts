@@ -3,13 +3,17 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
 import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import { addPerson, printJob } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { consoleAt, open } from "./console.ts";
-import { hall, heldJobs, person, pricedJobs } from "./hall.ts";
+import { heldJobs, person, pricedJobs, sharedHall } from "./hall.ts";
+import { moveTo, prepared, sharedConsole } from "./shared-console.ts";
 
 const skip = needs("chromium-headless-shell");
+const shared = prepared(sharedHall(), ({ box }) => addPerson(box, { login: "karim", name: "Karim Benali", card: "04A1B2" }));
+const consoleOn = sharedConsole(shared);
+
 /** Each form of a page has one; only that of a changed form can be pressed. */
 const save = (page: Page) => page.getByRole("button", { name: "Enregistrer", exact: true, disabled: false });
 
@@ -17,16 +21,14 @@ test("jobs are given to another with a reason, moved and released together; what
   skip,
   timeout,
 }, async (t) => {
-  const { box } = await hall(t);
-  await addPerson(box, { login: "karim", name: "Karim Benali", card: "04A1B2" });
+  const { box } = await shared();
   await box.client.call("PUT /api/v1/queues/{queue}", {
     params: { queue: "classe" as never },
     body: { mode: "pull", printers: ["hall" as never] },
   });
   for (const title of ["Rapport", "Exposé", "Affiche"]) await printJob(box.ready.ipp, testDocument(title), "amelie", title);
   await pricedJobs(box, 3);
-  const { page, picture, accessible } = await consoleAt(t, box);
-  await open(page, "Impressions");
+  const { page, picture, accessible } = await consoleOn("/admin/jobs");
   await page.getByRole("link", { name: "Exposé" }).click();
   await page.getByRole("dialog").getByText("hall · 0,30 € · prête").waitFor();
   await page.getByRole("button", { name: "Donner à un autre utilisateur" }).click();
@@ -56,12 +58,13 @@ test("jobs are given to another with a reason, moved and released together; what
 
   // Printer of another queue: not proposed, though it comes before the others.
   await box.client.call("PUT /api/v1/printers/{printer}", { params: { printer: "attic" }, body: { uri: "folder:/attic" } });
+  t.after(() => box.client.call("DELETE /api/v1/printers/{printer}", { params: { printer: "attic" } }));
   await page.getByLabel("Tout choisir").check();
   await page.getByRole("button", { name: "Autres actions" }).click();
   await page.getByRole("menuitem", { name: "Libérer 3 impressions" }).click();
   await page.getByText("Chacun paie le prix").waitFor();
   await picture("acts-jobs-release");
-  await accessible();
+  if (isSweep) await accessible();
   await page.getByRole("button", { name: "Libérer les 3 sur hall" }).click();
   await page.getByText("3 impressions sont libérées sur hall, pour 0,90 €.").waitFor();
 });
@@ -69,10 +72,9 @@ test("jobs are given to another with a reason, moved and released together; what
 test("several people get credit and a department together, and both are undone; two administrators at one form lose nothing", {
   skip,
   timeout,
-}, async (t) => {
-  const { box } = await hall(t);
-  await addPerson(box, { login: "karim", name: "Karim Benali", card: "04A1B2" });
-  const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/accounts");
+}, async () => {
+  const { box } = await shared();
+  const { page, picture, accessible } = await consoleOn("/admin/accounts");
   await page.getByLabel("Choisir Karim Benali").check();
   await page.getByLabel("Choisir Amélie").check();
   const act = async (name: string): Promise<void> => {
@@ -83,7 +85,7 @@ test("several people get credit and a department together, and both are undone; 
   await page.getByLabel("Montant").fill("2");
   await page.getByLabel("Motif").fill("Dotation");
   await picture("acts-users-top-up");
-  await accessible();
+  if (isSweep) await accessible();
   await page.getByRole("button", { name: /Ajouter du crédit à 2 personnes · 2,00/ }).click();
   await page.getByText("2 personnes ont reçu 2,00 € chacune.").waitFor();
   assert.equal((await person(box, "karim")).balance, 70_000);
@@ -91,7 +93,7 @@ test("several people get credit and a department together, and both are undone; 
   await page.getByText("2 personnes ont reçu").waitFor({ state: "detached" });
   assert.equal((await person(box, "karim")).balance, 50_000);
 
-  await open(page, "Argent", "Comptes");
+  await moveTo(page, "/admin/ledger");
   await page.getByLabel("Filtrer la liste").fill("dotation");
   await page.getByRole("cell", { name: "+2,00 €" }).nth(1).waitFor();
   await page.getByLabel("Montant, de").fill("3");
@@ -99,10 +101,10 @@ test("several people get credit and a department together, and both are undone; 
   await page.getByLabel("Montant, de").fill("1,50");
   await page.getByRole("cell", { name: "+2,00 €" }).nth(1).waitFor();
   await picture("acts-ledger");
-  await accessible();
+  if (isSweep) await accessible();
 
   const params = { login: "karim" };
-  await page.goto(new URL("/admin/accounts/karim", box.ready.http).href);
+  await moveTo(page, "/admin/accounts/karim");
   await page.getByLabel("Nom", { exact: true }).fill("Karim B.");
   await box.client.call("PATCH /api/v1/users/{login}", { params, body: { department: "Terminale B" } });
   await page.getByText("karim · Terminale B").waitFor();
@@ -119,16 +121,16 @@ test("several people get credit and a department together, and both are undone; 
   await save(page).click();
   await page.getByText("karim · Terminale B").waitFor({ state: "detached" });
 
-  await open(page, "Imprimantes", "Terminaux");
+  await moveTo(page, "/admin/terminals");
   await page.getByRole("link", { name: "hall" }).click();
   await page.getByText("Aucune carte ni touche depuis le démarrage").first().waitFor();
   await picture("acts-terminal");
-  await accessible();
+  if (isSweep) await accessible();
   await page.getByRole("dialog").getByRole("button", { name: "Retirer", exact: true }).click();
   await page.getByText("Le terminal hall est retiré").waitFor();
   await page.getByRole("button", { name: "Annuler" }).click();
   await page.getByRole("link", { name: "hall" }).waitFor();
-  await open(page, "Imprimantes", "Prix");
+  await moveTo(page, "/admin/prices");
   await page.getByRole("link", { name: "default" }).click();
   await page.getByRole("dialog").getByRole("button", { name: "Retirer" }).click();
   await page.getByText("imprimante « hall »").waitFor();

@@ -4,11 +4,13 @@ import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { quoin } from "../daemon/cli/quoin.ts";
+import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import { newDirectory, removeDirectory } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { consoleAt, open } from "./console.ts";
+import { consoleAt } from "./console.ts";
 import { again, hall, ownHall, person } from "./hall.ts";
+import { moveTo } from "./shared-console.ts";
 
 const skip = needs("chromium-headless-shell");
 
@@ -29,7 +31,7 @@ test("a backup saved from the console is whole, and restored by the command the 
   await download.saveAs(file);
   assert.match(await readFile(file, "latin1"), /^\{"quoin":"sealed".*\nend of quoin backup\n$/s);
   assert.ok((await page.getByLabel("Commande", { exact: true }).inputValue()).endsWith(` --data ${box.data}`));
-  await open(page, "Système", "À propos");
+  await moveTo(page, "/admin/about");
   await page.getByText(box.data).waitFor();
   await page.getByRole("button", { name: "Afficher la liste" }).click();
   await page.getByRole("cell", { name: "fastify", exact: true }).waitFor();
@@ -59,25 +61,26 @@ test("nightly backups are set up on the page: the key is shown once, a folder th
   await page.getByText(/^Dernière sauvegarde/).waitFor();
   assert.match((await readdir(folder)).join(), /^quoin-\d{4}-\d\d-\d\d\.backup$/);
   await picture("admin-nightly-backup", true);
-  await accessible();
+  if (isSweep) await accessible();
   await removeDirectory(folder);
   await page.getByRole("button", { name: "Sauvegarder maintenant" }).click();
   await page.getByText("Branchez le disque, ou choisissez un autre dossier.").waitFor();
   await page.setViewportSize({ width: 390, height: 844 });
   await picture("admin-phone-nightly-backup", true);
-  await accessible();
+  if (isSweep) await accessible();
   await page.getByRole("button", { name: "Désactiver" }).click();
   await page.getByRole("button", { name: "Sauvegarder chaque nuit" }).waitFor();
 });
 
-test("on a phone, at night, in English", { skip, timeout }, async (t) => {
-  const { box } = await hall(t);
-  const { page, picture, accessible } = await consoleAt(t, box, { size: "phone", language: "en", scheme: "dark" }, "/admin/about");
-  await page.getByText("Free space").waitFor();
-  await picture("admin-phone-about", true);
-  await accessible();
-  await page.goto(new URL("/admin/backup", box.ready.http).href);
-  await page.getByLabel("Command", { exact: true }).waitFor();
-  await picture("admin-phone-backup", true);
-  await accessible();
-});
+if (isSweep)
+  test("on a phone, at night, in English", { skip, timeout }, async (t) => {
+    const { box } = await hall(t);
+    const { page, picture, accessible } = await consoleAt(t, box, { size: "phone", language: "en", scheme: "dark" }, "/admin/about");
+    await page.getByText("Free space").waitFor();
+    await picture("admin-phone-about", true);
+    await accessible();
+    await moveTo(page, "/admin/backup");
+    await page.getByLabel("Command", { exact: true }).waitFor();
+    await picture("admin-phone-backup", true);
+    await accessible();
+  });

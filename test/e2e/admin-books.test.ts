@@ -4,18 +4,19 @@ import { test } from "node:test";
 import { needs } from "../setup/tools.ts";
 import { hallConfig } from "./box-process.ts";
 import { browserTestMs as timeout, savedText } from "./browser.ts";
-import { consoleAt, open } from "./console.ts";
+import { open } from "./console.ts";
 import { sharedHall } from "./hall.ts";
+import { sharedConsole } from "./shared-console.ts";
 
 const skip = needs("chromium-headless-shell");
 
 /** Never on the same day. */
 const [there, here] = ["Pacific/Kiritimati", "Pacific/Pago_Pago"] as const;
 const shared = sharedHall({ box: { config: `${hallConfig}timeZone: ${there}\n` } });
+const consoleOn = sharedConsole(shared, { zone: here });
 
-test("a verification says how far it is, goes on without its page, and leaves its verdict with the time", { skip, timeout }, async (t) => {
-  const { box } = await shared();
-  const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/ledger");
+test("a verification says how far it is, goes on without its page, and leaves its verdict with the time", { skip, timeout }, async () => {
+  const { page, picture, accessible } = await consoleOn("/admin/ledger");
   const verdict = page.getByText("Comptes en ordre");
   await page.getByRole("button", { name: "Vérifier maintenant" }).click();
   await verdict.waitFor();
@@ -36,9 +37,8 @@ test("a verification says how far it is, goes on without its page, and leaves it
   await picture("admin-verified");
 });
 
-test("the ledger's days are the place's: what was paid in today there is found on a device a day behind", { skip, timeout }, async (t) => {
-  const { box } = await shared();
-  const { page } = await consoleAt(t, box, { zone: here }, "/admin/ledger");
+test("the ledger's days are the place's: what was paid in today there is found on a device a day behind", { skip, timeout }, async () => {
+  const { page } = await consoleOn("/admin/ledger");
   const today = new Date().toLocaleDateString("sv-SE", { timeZone: there });
   await page.getByLabel("Du", { exact: true }).fill(today);
   await page.getByLabel("Au", { exact: true }).fill(today);
@@ -52,11 +52,10 @@ test("the ledger's days are the place's: what was paid in today there is found o
 test("the log's filter stands in the address, its minutes are the place's, and all that fits is taken away", {
   skip,
   timeout,
-}, async (t) => {
-  const { box } = await shared();
+}, async () => {
   const minute = (at: number): string => new Date(at).toLocaleString("sv-SE", { timeZone: there }).replace(" ", "T").slice(0, 16);
   const [from, until] = [minute(Date.now() - 60 * 60_000), minute(Date.now() + 60 * 60_000)];
-  const { page, picture, accessible } = await consoleAt(t, box, { zone: here }, "/admin/log");
+  const { page, picture, accessible } = await consoleOn("/admin/log");
   await page.getByLabel("Depuis").fill(from);
   await page.getByLabel("Jusqu'à").fill(until);
   await page.getByLabel("Mots").fill("ready");

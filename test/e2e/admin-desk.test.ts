@@ -1,22 +1,24 @@
 // Everyday tasks of a school's desk in the console, with the clicks that each takes from its first page on.
 import assert from "node:assert/strict";
-import { type TestContext, test } from "node:test";
+import { test } from "node:test";
 import type { Page } from "playwright-core";
 import { fill, type Key } from "../../daemon/words/index.ts";
 import { startFakePrinter } from "../fakes/printer.ts";
+import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
-import { type TestBox, until } from "./box-process.ts";
+import { until } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { consoleAt } from "./console.ts";
 import { person, sharedHall } from "./hall.ts";
+import { moveTo, sharedConsole } from "./shared-console.ts";
 
 const words = (key: Key): string => fill("fr", key, {});
 const skip = needs("chromium-headless-shell");
 const shared = sharedHall();
+const consoleOn = sharedConsole(shared);
 
 /** The console's first page, and a hand that clicks and types like a person: a field that is not focused yet costs a click, too. */
-async function desk(t: TestContext, box: TestBox) {
-  const window = await consoleAt(t, box);
+async function desk() {
+  const window = await consoleOn();
   const { page } = window;
   await page.getByRole("heading", { level: 1 }).first().waitFor();
   let clicks = 0;
@@ -42,12 +44,12 @@ test("a printer is added with a queue of its own, by its address alone", { skip,
   const { box } = await shared();
   const printer = await startFakePrinter();
   t.after(() => printer.close());
-  const { page, menu, click, clicks, picture, accessible } = await desk(t, box);
+  const { page, menu, click, clicks, picture, accessible } = await desk();
   await menu("Imprimantes");
   await click(page.getByRole("button", { name: words("admin.printers.add") }));
   const dialog = page.getByRole("dialog");
   await click(dialog.getByLabel(words("discovery.address")));
-  await page.keyboard.type(printer.uri);
+  await page.keyboard.insertText(printer.uri);
   await page.keyboard.press("Enter");
   await dialog.getByRole("button", { pressed: true }).waitFor();
   await dialog.getByLabel("Nom", { exact: true }).fill("Hall, rez-de-chaussée");
@@ -64,20 +66,20 @@ test("a printer is added with a queue of its own, by its address alone", { skip,
   );
   assert.deepEqual([queue.title, queue.printers], ["Hall, rez-de-chaussée", ["Hall-rez-de-chaussee"]]);
   await picture("desk-printer");
-  await page.goto(new URL("/admin/queues?open=Hall-rez-de-chaussee", box.ready.http).href);
+  await moveTo(page, "/admin/queues?open=Hall-rez-de-chaussee");
   await page.getByText("Qui peut imprimer ici ?").last().waitFor();
   await picture("desk-queue");
 });
 
-test("colour costs more from Monday on", { skip, timeout }, async (t) => {
+test("colour costs more from Monday on", { skip, timeout }, async () => {
   const { box } = await shared();
-  const { page, menu, click, write, clicks, picture, accessible } = await desk(t, box);
+  const { page, menu, click, write, clicks, picture, accessible } = await desk();
   await menu("Imprimantes");
   await menu("Prix");
   await click(page.getByRole("link", { name: /^0,20\s€$/ }));
   await write(words("admin.price.color"), "0,25");
   await picture("desk-price");
-  await accessible();
+  if (isSweep) await accessible();
   await click(page.getByRole("button", { name: /^Appliquer dès lundi/ }));
   await page.getByRole("dialog").waitFor({ state: "detached" });
   assert.ok(clicks() <= 4, `${clicks()} clicks`);
@@ -87,14 +89,14 @@ test("colour costs more from Monday on", { skip, timeout }, async (t) => {
   assert.equal(new Date(next?.day ?? "").getUTCDay(), 1, `${next?.day} is a Monday`);
 });
 
-test("a class gets 2 € each", { skip, timeout }, async (t) => {
+test("a class gets 2 € each", { skip, timeout }, async () => {
   const { box } = await shared();
   const pupils = Array.from({ length: 55 }, (_, n) => `eleve-${n + 1}`);
   const lines = pupils.map((login) => `${login};Élève ${login.slice(6)};3e B`);
   for (const [login = "", name = "", department = ""] of lines.map((line) => line.split(";"))) {
     await box.client.call("POST /api/v1/users", { body: { login, name, department, limited: true } });
   }
-  const { page, menu, click, write, clicks, picture, accessible } = await desk(t, box);
+  const { page, menu, click, write, clicks, picture, accessible } = await desk();
   await menu("Personnes");
   await click(page.getByLabel(words("table.filter")));
   await page.keyboard.type("3e B");
@@ -103,7 +105,7 @@ test("a class gets 2 € each", { skip, timeout }, async (t) => {
   await click(page.getByRole("button", { name: "Ajouter du crédit" }));
   await write(words("admin.credit.amount"), "2");
   await picture("desk-class");
-  await accessible();
+  if (isSweep) await accessible();
   await click(page.getByRole("dialog").getByRole("button", { name: /55 personnes · 2,00/ }));
   await page.getByText(/^55 personnes/).waitFor();
   assert.ok(clicks() <= 5, `${clicks()} clicks`);

@@ -3,27 +3,33 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
 import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import { addPerson, printJob, until } from "./box-process.ts";
 import { browserTestMs as timeout, sizes } from "./browser.ts";
-import { consoleAt } from "./console.ts";
-import { hall, heldJobs, person, pricedJobs } from "./hall.ts";
+import { heldJobs, person, pricedJobs, sharedHall } from "./hall.ts";
+import { sharedConsole, prepared } from "./shared-console.ts";
 
 const skip = needs("chromium-headless-shell");
+// The stranger prints before anybody signs in, because an open page on the same device would claim the job.
+const shared = prepared(sharedHall(), ({ box }) => printJob(box.ready.ipp, testDocument("Secret"), "stranger", "Secret"));
+const consoleOn = sharedConsole(shared);
 
 async function type(page: Page, text: string): Promise<void> {
   await page.keyboard.press("Control+k");
-  await page.keyboard.type(text);
+  await page.keyboard.type(text.slice(0, 1));
+  // The rest comes at once, because the box is searched for each letter that is typed.
+  await page.keyboard.insertText(text.slice(1));
 }
 
 /** Text for a screen reader while the hands stay in the field. */
 const told = (page: Page, text: string | RegExp): Promise<void> =>
   page.getByRole("status").filter({ hasText: text }).waitFor({ state: "attached" });
 
-test("credit is given by words: read whole before it is done, and taken back by an entry of its own", { skip, timeout }, async (t) => {
-  const { box } = await hall(t);
+test("credit is given by words: read whole before it is done, and taken back by an entry of its own", { skip, timeout }, async () => {
+  const { box } = await shared();
   await addPerson(box, { login: "karim", name: "Karim Benali", card: "04A1B2" });
-  const { page, picture, accessible } = await consoleAt(t, box);
+  const { page, picture, accessible } = await consoleOn();
   await page.getByPlaceholder("Chercher une personne").waitFor();
   await page.keyboard.press("Control+k");
   await page.getByRole("option", { name: /recharger amelie 5/ }).waitFor();
@@ -37,9 +43,9 @@ test("credit is given by words: read whole before it is done, and taken back by 
   await page.keyboard.type(" 5,5x");
   await told(page, "« 5,5x » n'est pas un montant.");
   await picture("find-lacks");
-  await accessible();
+  if (isSweep) await accessible();
   await page.keyboard.press("Backspace");
-  await page.keyboard.type(" espèces");
+  await page.keyboard.insertText(" espèces");
   await page.getByRole("option", { name: /Ajouter 5,50.*à Karim Benali/ }).waitFor();
   await picture("find-act");
   await page.keyboard.press("Enter");
@@ -80,14 +86,13 @@ test("credit is given by words: read whole before it is done, and taken back by 
   );
 });
 
-test("jobs are released and deleted by their number, and everything else is found where it stands", { skip, timeout }, async (t) => {
-  const { box } = await hall(t);
-  await addPerson(box, { login: "karim", name: "Karim Benali", card: "04A1B2" });
+test("jobs are released and deleted by their number, and everything else is found where it stands", { skip, timeout }, async () => {
+  const { box } = await shared();
+  await addPerson(box, { login: "samir", name: "Samir Haddad", card: "04C1D2" });
   for (const title of ["Rapport", "Exposé"]) await printJob(box.ready.ipp, testDocument(title), "amelie", title);
-  await printJob(box.ready.ipp, testDocument("Secret"), "stranger", "Secret");
   await pricedJobs(box, 2);
   const [report, talk] = (await heldJobs(box)).toSorted((a, b) => a.number - b.number);
-  const { page, picture, accessible } = await consoleAt(t, box);
+  const { page, picture, accessible } = await consoleOn();
   await page.getByPlaceholder("Chercher une personne").waitFor();
 
   await type(page, `liberer ${report?.number} hall`);
@@ -95,7 +100,7 @@ test("jobs are released and deleted by their number, and everything else is foun
   await page.keyboard.press("Enter");
   await told(page, /de amelie, «.Rapport.», sort sur hall \(prête\)\. amelie paie 0,30/);
   await picture("find-release");
-  await accessible();
+  if (isSweep) await accessible();
   await page.keyboard.press("Enter");
   await told(page, /1 impression est libérée sur hall, pour 0,30/);
   await type(page, `libérer ${report?.number}`);
@@ -120,7 +125,7 @@ test("jobs are released and deleted by their number, and everything else is foun
   await told(page, "Personne ne s'appelle « personne-ici ».");
 
   for (const [typed, option, at] of [
-    ["benal", /Karim Benali/, /\/admin\/accounts\/karim$/],
+    ["hadda", /Samir Haddad/, /\/admin\/accounts\/samir$/],
     ["school", /^school/, /\/admin\/queues\?open=school$/],
     ["hall", /^hall hall$/, /\/admin\/terminals\?open=hall$/],
     ["listen.http", /sans chiffrement/, /\/admin\/settings\?q=/],
@@ -148,14 +153,14 @@ test("jobs are released and deleted by their number, and everything else is foun
   await manual.close();
   await page.setViewportSize(sizes.phone);
   await page.emulateMedia({ colorScheme: "dark" });
-  await type(page, "recharger karim 5");
+  await type(page, "recharger samir 5");
   await page.getByRole("option", { name: /Ajouter/ }).click();
   await page.getByRole("button", { name: "Confirmer" }).waitFor();
   await picture("find-phone");
-  await accessible();
+  if (isSweep) await accessible();
   await page.getByRole("button", { name: "Confirmer" }).click();
-  await told(page, /5,00.€ ajoutés à Karim Benali/);
+  await told(page, /5,00.€ ajoutés à Samir Haddad/);
   await page.getByRole("button", { name: "Annuler" }).click();
-  await page.getByText("ajoutés à Karim Benali").first().waitFor({ state: "detached" });
-  assert.equal((await person(box, "karim")).balance, 50_000);
+  await page.getByText("ajoutés à Samir Haddad").first().waitFor({ state: "detached" });
+  assert.equal((await person(box, "samir")).balance, 50_000);
 });

@@ -1,21 +1,23 @@
 // Tests personal data in the browser: how long it is kept, one's own file, the erasure of a person, and credit from another product.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import { browserTestMs as timeout, savedText } from "./browser.ts";
-import { consoleAt, open } from "./console.ts";
-import { hall, person } from "./hall.ts";
+import { hall, person, sharedHall } from "./hall.ts";
 import { amelieAt, tab, unfold } from "./portal-person.ts";
+import { moveTo, sharedConsole } from "./shared-console.ts";
 
 const skip = needs("chromium-headless-shell");
+const shared = sharedHall();
+const consoleOn = sharedConsole(shared);
 
 test("an administrator shortens how long titles are kept, downloads a person's data, and erases them once they are paid out", {
   skip,
   timeout,
-}, async (t) => {
-  const { box } = await hall(t);
-  const { page, picture, accessible } = await consoleAt(t, box);
-  await open(page, "Système", "Vie privée");
+}, async () => {
+  const { box } = await shared();
+  const { page, picture, accessible } = await consoleOn("/admin/privacy");
   await page.getByLabel("Titres des documents").fill("7");
   await picture("admin-privacy");
   await accessible();
@@ -32,8 +34,7 @@ test("an administrator shortens how long titles are kept, downloads a person's d
     await paper.close();
   }
 
-  await open(page, "Personnes");
-  await page.getByRole("link", { name: "Amélie" }).click();
+  await moveTo(page, "/admin/accounts/amelie");
   const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole("link", { name: "Télécharger ses données" }).click()]);
   assert.equal(file.suggestedFilename(), "amelie.html");
   assert.match(await savedText(file), /Données personnelles de Amélie|Personal data of Amélie/);
@@ -49,16 +50,16 @@ test("an administrator shortens how long titles are kept, downloads a person's d
   await assert.rejects(person(box), /amelie/);
 });
 
-test("credit from Gespage adds up before and after, and is given once", { skip, timeout }, async (t) => {
-  const { box } = await hall(t);
-  const { page, picture, accessible } = await consoleAt(t, box, { size: "phone" }, "/admin/accounts");
+test("credit from Gespage adds up before and after, and is given once", { skip, timeout }, async () => {
+  const { box } = await shared();
+  const { page, picture, accessible } = await consoleOn("/admin/accounts", "phone");
   await page.getByRole("button", { name: "Importer une liste" }).click();
   await page.getByLabel("Ou collez une liste").fill("Nom;Nom affiché;Crédit\nkarim;Karim Benali;12,50\nines;Inès Roux;7,50");
   await page.getByRole("button", { name: "Lire la liste" }).click();
   await page.getByText("Après l'import").waitFor();
   assert.equal(await page.getByText("20,00 €").count(), 2, "listed, and after");
   await picture("admin-import-credit");
-  await accessible();
+  if (isSweep) await accessible();
   await page.getByRole("button", { name: "Importer 2 personnes" }).click();
   await page.getByText("Crédit de ces personnes : 0,00 € avant, 20,00 € maintenant.").waitFor();
   assert.equal((await person(box, "karim")).balance, 125_000);

@@ -2,27 +2,30 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import { addPerson, printJob } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { consoleAt, open } from "./console.ts";
-import { hall, person, pricedJobs, printed, release } from "./hall.ts";
+import { open } from "./console.ts";
+import { person, pricedJobs, printed, release, sharedHall } from "./hall.ts";
+import { sharedConsole, moveTo } from "./shared-console.ts";
 
 const skip = needs("chromium-headless-shell");
+const shared = sharedHall();
+const consoleOn = sharedConsole(shared);
 
 test("a group that stands on a person has its page: a title, members who come and go, its prices and its prints", {
   skip,
   timeout,
-}, async (t) => {
-  const { box } = await hall(t);
+}, async () => {
+  const { box } = await shared();
   await addPerson(box, { login: "karim", name: "Karim Benali", card: "04A1B2" });
   await box.client.call("PATCH /api/v1/users/{login}", { params: { login: "karim" }, body: { groups: ["staff"] } });
   await printJob(box.ready.ipp, testDocument("Affiche du club"), "karim", "Affiche du club");
   await pricedJobs(box, 1);
   await release(box, "04A1B2");
   await printed(box);
-  const { page, picture, accessible } = await consoleAt(t, box);
-  await open(page, "Personnes", "Groupes");
+  const { page, picture, accessible } = await consoleOn("/admin/groups");
   await page.getByRole("link", { name: "staff" }).click();
   await page.getByRole("link", { name: "Affiche du club" }).waitFor();
   await page.getByLabel("Nom affiché").fill("Personnel");
@@ -41,31 +44,31 @@ test("a group that stands on a person has its page: a title, members who come an
   await page.getByText("1 personne retirée de Personnel.").waitFor();
   await page.getByRole("button", { name: "Annuler" }).click();
   await page.getByRole("link", { name: "Karim Benali" }).waitFor();
-  for (const [tab, button] of [
-    ["Départements", "Ajouter un département"],
-    ["Activités", "Ajouter une activité"],
-    ["Sites", "Ajouter un site"],
+  for (const [kind, button] of [
+    ["departments", "Ajouter un département"],
+    ["activities", "Ajouter une activité"],
+    ["sites", "Ajouter un site"],
   ] as const) {
-    await open(page, "Personnes", tab);
+    await moveTo(page, `/admin/${kind}`);
     await page.getByRole("button", { name: button }).click();
     await page.getByLabel("Nom court").fill("A-7");
     await page.getByRole("dialog").getByRole("button", { name: button }).click();
     await page.getByText("Personne pour l'instant.").waitFor();
-    await picture(`unit-${tab.toLowerCase()}`);
+    await picture(`unit-${kind}`);
   }
   await page.getByRole("combobox", { name: "Ajouter une imprimante" }).click();
   await page.getByRole("option", { name: "hall" }).click();
   await page.getByText("hall est maintenant à A-7.").waitFor();
   await page.getByRole("link", { name: "hall" }).waitFor();
   await picture("unit-site-printers");
-  await accessible();
+  if (isSweep) await accessible();
   assert.equal((await box.client.call("GET /api/v1/printers/{printer}", { params: { printer: "hall" as never } })).site, "A-7");
 });
 
-test("all fields of a person are on one page, a card is lent, and a guest gets a slip that works", { skip, timeout }, async (t) => {
-  const { box } = await hall(t);
+test("all fields of a person are on one page, a card is lent, and a guest gets a slip that works", { skip, timeout }, async () => {
+  const { box } = await shared();
   await box.client.call("PUT /api/v1/activities/{name}", { params: { name: "P-2026" }, body: { title: "Projet 2026" } });
-  const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/accounts/amelie");
+  const { page, picture, accessible } = await consoleOn("/admin/accounts/amelie");
   await page.getByLabel("Répertoire personnel").fill("\\\\10.0.0.3\\UserShares\\amelie");
   await page.getByLabel("Commentaire").fill("Déléguée");
   await page.getByRole("combobox", { name: "Logins associés" }).fill("a.martin");
@@ -82,7 +85,7 @@ test("all fields of a person are on one page, a card is lent, and a guest gets a
   await page.getByRole("button", { name: "Ajouter", exact: true }).click();
   await page.getByText(/Carte qui finit par 99 · valable jusqu'à/).waitFor();
   await picture("person-fields");
-  await accessible();
+  if (isSweep) await accessible();
 
   await open(page, "Personnes");
   await page.getByRole("button", { name: "Ajouter un invité" }).click();
@@ -93,7 +96,7 @@ test("all fields of a person are on one page, a card is lent, and a guest gets a
   await page.getByRole("button", { name: "Créer le compte" }).click();
   await page.getByText("Imprimer comme invité").waitFor();
   await picture("guest-slip");
-  await accessible();
+  if (isSweep) await accessible();
   const slip = await page.getByRole("article").textContent();
   const [login = "", code = ""] = [/invite-\d{5}/.exec(slip ?? "")?.[0], /\d{8}/.exec(slip ?? "")?.[0]];
   await page.getByRole("dialog").getByRole("button", { name: "Fermer" }).click();

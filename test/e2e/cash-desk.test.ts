@@ -1,18 +1,20 @@
-// Tests the cash desk in a real browser: a cashier with fifteen people waiting, the count in the evening, and vouchers.
+// Tests the cash desk in a real browser: a cashier with people waiting, the count in the evening, and vouchers.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import type { Page } from "playwright-core";
 import { fill, type Key } from "../../daemon/words/index.ts";
+import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import type { TestBox } from "./box-process.ts";
-import { browserTestMs as timeout, openBrowser, openWindow, type Window } from "./browser.ts";
-import { administrator, enter, params as administratorLogin, password } from "./console.ts";
-import { hall } from "./hall.ts";
+import { browserTestMs as timeout, openBrowser, openWindow, type Window, signInDirectly } from "./browser.ts";
+import { administrator, consoleAt, password } from "./console.ts";
+import { sharedHall } from "./hall.ts";
 import { textOnPaper } from "./on-paper.ts";
 
 const skip = needs("chromium-headless-shell", "pdftoppm");
 const words = (key: Key, values = {}): string => fill("fr", key, values);
-const waiting = 15;
+const waiting = isSweep ? 15 : 3;
+const shared = sharedHall();
 
 async function cashier(t: TestContext, box: TestBox): Promise<Window> {
   await administrator(box);
@@ -22,8 +24,8 @@ async function cashier(t: TestContext, box: TestBox): Promise<Window> {
   await box.client.call("PATCH /api/v1/users/{login}", { params, body: { roles: ["cashier"] } });
   await box.client.call("PUT /api/v1/tills/{till}", { params: { till: "cdi" as never }, body: { title: "CDI", mostHeld: 1_000_000 } });
   const window = await openWindow(t, await openBrowser(t));
+  await signInDirectly(window, box, "carl");
   await window.page.goto(new URL("/admin", box.ready.http).href);
-  await enter(window.page, "carl");
   return window;
 }
 
@@ -37,8 +39,8 @@ async function serve(page: Page, card: string, amount: string): Promise<void> {
   await page.keyboard.press("Enter");
 }
 
-test("a cashier serves fifteen people by card, amount and Enter, undoes one, and counts the till", { skip, timeout }, async (t) => {
-  const { box } = await hall(t);
+test("a cashier serves a queue of people by card, amount and Enter, undoes one, and counts the till", { skip, timeout }, async (t) => {
+  const { box } = await shared();
   for (let i = 1; i <= waiting; i++) {
     await box.client.call("POST /api/v1/users", { body: { login: `eleve${i}`, name: `Élève ${i}` } });
     await box.client.call("POST /api/v1/users/{login}/cards", { params: { login: `eleve${i}` }, body: { number: `04AB00${10 + i}` } });
@@ -63,33 +65,36 @@ test("a cashier serves fifteen people by card, amount and Enter, undoes one, and
   }
   await picture("cash-desk-queue");
   await accessible();
-  await page.getByRole("button", { name: words("till.undo.receipt", { receipt: "cdi-15" }) }).click();
-  await page.getByText(`cdi-16`).first().waitFor();
-  await page.getByRole("button", { name: words("till.receipt.print", { receipt: "cdi-14" }) }).click();
-  await page.getByRole("heading", { name: words("till.receipt.number", { number: "cdi-14" }) }).waitFor();
+  await page.getByRole("button", { name: words("till.undo.receipt", { receipt: `cdi-${waiting}` }) }).click();
+  await page
+    .getByText(`cdi-${waiting + 1}`)
+    .first()
+    .waitFor();
+  await page.getByRole("button", { name: words("till.receipt.print", { receipt: `cdi-${waiting - 1}` }) }).click();
+  await page.getByRole("heading", { name: words("till.receipt.number", { number: `cdi-${waiting - 1}` }) }).waitFor();
   await picture("cash-desk-receipt");
   const paper = await textOnPaper(page, "receipt-on-paper");
-  assert.match(paper, /cdi-14.*Élève 14.*5,00/s);
-  assert.doesNotMatch(paper, /cdi-13|Déconnexion/, "the receipt alone");
+  assert.match(paper, new RegExp(`cdi-${waiting - 1}.*Élève ${waiting - 1}.*5,00`, "s"));
+  assert.doesNotMatch(paper, new RegExp(`cdi-${waiting - 2}|Déconnexion`), "the receipt alone");
   await page.keyboard.press("Escape");
   await page.setViewportSize({ width: 800, height: 480 });
-  await page.getByLabel(words("till.person")).fill("Élève 1");
-  await page.getByRole("button", { name: /Élève 10/ }).waitFor();
+  await page.getByLabel(words("till.person")).fill("Élève 2");
+  await page.getByRole("button", { name: /Élève 2/ }).waitFor();
   await picture("cash-desk-small");
   await page.setViewportSize({ width: 390, height: 844 });
-  await page.getByRole("button", { name: /Élève 10/ }).click();
+  await page.getByRole("button", { name: /Élève 2/ }).click();
   await picture("cash-desk-phone", true);
   await page.setViewportSize({ width: 1280, height: 800 });
   await page.getByRole("button", { name: words("till.count"), exact: true }).click();
   const count = page.getByRole("dialog");
-  await count.getByLabel(words("till.form.cash")).fill("119,50");
+  await count.getByLabel(words("till.form.cash")).fill(`${50 + 5 * (waiting - 1) - 1},50`);
   await count.getByRole("button", { name: words("till.count.act") }).click();
   await count.getByText(/^Il manque 0,50/).waitFor();
   await picture("cash-desk-count");
   await count.getByRole("button", { name: words("till.count.sure") }).click();
   await page.getByRole("heading", { name: words("till.open") }).waitFor();
   const { tills } = await box.client.call("GET /api/v1/tills", {});
-  assert.deepEqual([tills[0]?.held.cash, tills[0]?.ever], [500_000, { receipts: 16, taken: 750_000, back: 50_000 }]);
+  assert.deepEqual([tills[0]?.held.cash, tills[0]?.ever], [500_000, { receipts: waiting + 1, taken: waiting * 50_000, back: 50_000 }]);
   await page.getByRole("link", { name: words("admin.page.closings") }).click();
   await page
     .getByText(new RegExp(words("till.act.counted")))
@@ -99,12 +104,8 @@ test("a cashier serves fifteen people by card, amount and Enter, undoes one, and
 });
 
 test("an administrator makes vouchers, and a pupil adds one to their credit on a phone", { skip, timeout }, async (t) => {
-  const { box } = await hall(t);
-  await administrator(box);
-  const window = await openWindow(t, await openBrowser(t));
-  const { page, picture } = window;
-  await page.goto(new URL("/admin/vouchers?add=1", box.ready.http).href);
-  await enter(page, administratorLogin.login);
+  const { box } = await shared();
+  const { page, picture } = await consoleAt(t, box, {}, "/admin/vouchers?add=1");
   await page.getByLabel(words("voucher.purpose")).fill("Fête du lycée");
   await page.getByLabel(words("voucher.value")).fill("2");
   await page
@@ -119,8 +120,8 @@ test("an administrator makes vouchers, and a pupil adds one to their credit on a
   const { codes } = await box.client.call("POST /api/v1/vouchers", { body: { title: "Test", amount: 20_000 as never, count: 1 } });
   const phone = await openWindow(t, await openBrowser(t), { size: "phone" });
   await box.client.call("PUT /api/v1/users/{login}/password", { params: { login: "amelie" }, body: { password } });
+  await signInDirectly(phone, box, "amelie");
   await phone.page.goto(new URL("/my/account", box.ready.http).href);
-  await enter(phone.page, "amelie");
   await phone.page.getByText(words("voucher.use")).click();
   await phone.page.getByLabel(words("voucher.code")).fill(codes[0] ?? "");
   await phone.page.keyboard.press("Enter");
