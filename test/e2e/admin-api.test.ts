@@ -1,6 +1,7 @@
 // Tests the API's page for a programmer: from the state of the box, by a word, down to a line for the shell.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import { browserTestMs as timeout, sizes } from "./browser.ts";
 import { consoleAt, open } from "./console.ts";
@@ -16,7 +17,7 @@ test("the API is read in French, found by a word, opened, and an example copied"
   await page.getByRole("heading", { level: 1, name: "API" }).waitFor();
   await page.getByRole("heading", { level: 2, name: "Les personnes et leur crédit" }).waitFor();
   await picture("admin-api");
-  await accessible();
+  if (isSweep) await accessible();
   await page.getByLabel("Chercher un appel").fill("recrediter");
   await page.getByText("1 appel", { exact: true }).waitFor();
   await page.getByRole("button", { name: /POST.*top-ups.*ou avec un jeton/ }).click();
@@ -34,7 +35,7 @@ test("the API is read in French, found by a word, opened, and an example copied"
   await page.reload();
   await opened.getByText("command-conflict").waitFor();
   assert.equal(await page.getByLabel("Chercher un appel").inputValue(), "recrediter");
-  for (const scheme of ["light", "dark"] as const) {
+  for (const scheme of isSweep ? (["light", "dark"] as const) : []) {
     await page.emulateMedia({ colorScheme: scheme });
     await page.setViewportSize(sizes.phone);
     await picture(`admin-api-phone-${scheme}`, true);

@@ -5,23 +5,32 @@ import type { AddressInfo } from "node:net";
 import { type TestContext, test } from "node:test";
 import { money } from "../../daemon/domain/money.ts";
 import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import { printJob } from "./box-process.ts";
 import type { TestBox } from "./box-process.ts";
-import { openBrowser, openWindow, savedText, browserTestMs as timeout, type Window } from "./browser.ts";
-import { consoleAt, enter, open, password } from "./console.ts";
-import { hall, pricedJobs, printed } from "./hall.ts";
+import { openBrowser, openWindow, savedText, browserTestMs as timeout, type Window, signInDirectly } from "./browser.ts";
+import { open, password } from "./console.ts";
+import { pricedJobs, printed, sharedHall } from "./hall.ts";
 import { amelieAt } from "./portal-person.ts";
+import { takesPictures } from "./shared-browser.ts";
+import { moveTo, sharedConsole } from "./shared-console.ts";
 
 const skip = needs("chromium-headless-shell");
+const shared = sharedHall();
+const consoleOn = sharedConsole(shared);
 const phone = { width: 390, height: 844 };
+
+/** Outside a sweep, axe looks at one page of each test. */
+const checked = ["webhooks", "school-year"];
 
 /** Pictures of a page on a desk and on a phone, where axe finds nothing. */
 const picturesIn =
   ({ page, picture, accessible }: Window) =>
   async (name: string): Promise<void> => {
     const wide = page.viewportSize() ?? { width: 1280, height: 739 };
-    await accessible();
+    if (isSweep || checked.includes(name)) await accessible();
+    if (!takesPictures) return;
     await picture(name, true);
     await page.setViewportSize(phone);
     await picture(`${name}-phone`, true);
@@ -53,8 +62,8 @@ async function paulAt(t: TestContext, box: TestBox): Promise<Window> {
   await box.client.call("PUT /api/v1/users/{login}/password", { params, body: { password } });
   await box.client.call("PATCH /api/v1/users/{login}", { params, body: { roles: ["administrator"] } });
   const window = await openWindow(t, await openBrowser(t));
+  await signInDirectly(window, box, "paul");
   await window.page.goto(new URL("/admin", box.ready.http).href);
-  await enter(window.page, "paul");
   return window;
 }
 
@@ -62,10 +71,9 @@ test("an administrator gives a program a key and events, and an order number is 
   skip,
   timeout,
 }, async (t) => {
-  const { box } = await hall(t);
-  const window = await consoleAt(t, box);
+  const { box } = await shared();
+  const window = await consoleOn("/admin/api/keys");
   const [page, pictures] = [window.page, picturesIn(window)];
-  await open(page, "Système", "API", "Clés");
   await page.getByLabel("Programme").fill("intranet");
   await page.getByRole("button", { name: "Créer la clé" }).click();
   const shown = page.getByLabel("Elle ne s'affichera plus.");
@@ -96,7 +104,7 @@ test("an administrator gives a program a key and events, and an order number is 
   await page.getByText(/Aucun envoi depuis/).waitFor();
   await pictures("webhooks");
 
-  await open(page, "Impressions", "Champs en plus");
+  await moveTo(page, "/admin/jobs/fields");
   await page.getByRole("button", { name: "Ajouter un champ" }).click();
   await page.getByLabel("Question").fill("N° de commande");
   assert.equal(await page.getByLabel("Nom dans les fichiers").inputValue(), "n-de-commande");
@@ -113,22 +121,21 @@ test("an administrator gives a program a key and events, and an order number is 
   await portal.page.getByRole("button", { name: "Enregistrer" }).click();
   await portal.page.getByRole("button", { name: /Imprimer .* à hall/ }).click();
   await printed(box);
-  await open(page, "Impressions", "Historique");
+  await moveTo(page, "/admin/jobs/ended");
   await page.getByRole("row", { name: /PO-4711/ }).waitFor();
   const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name: /CSV/ }).click()]);
   assert.match(await savedText(file), /N° de commande[\s\S]*PO-4711/);
 });
 
 test("a school year waits for a second administrator, and can be taken back afterwards", { skip, timeout }, async (t) => {
-  const { box } = await hall(t);
-  const window = await consoleAt(t, box);
+  const { box } = await shared();
+  const window = await consoleOn("/admin/approvals");
   const [page, pictures] = [window.page, picturesIn(window)];
-  await open(page, "Système", "Accords");
   await page.getByLabel("Personnes au-delà de").fill("2");
   await page.getByRole("button", { name: "Enregistrer les limites" }).click();
   await page.getByText("Rien à approuver.").waitFor();
 
-  await open(page, "Personnes", "Rentrée");
+  await moveTo(page, "/admin/school-year");
   await page.getByLabel("Ou collez une liste").fill("login;classe\namelie;3A\nbob;3A\neve;3B");
   await page.getByRole("button", { name: "Lire la liste" }).click();
   await page.getByRole("combobox", { name: "Groupe" }).fill("élèves");
@@ -140,7 +147,7 @@ test("a school year waits for a second administrator, and can be taken back afte
   await pictures("school-year");
   await page.getByRole("button", { name: "Faire la rentrée" }).click();
   await page.getByText(/Un autre administrateur doit d'abord donner son accord/).waitFor();
-  await open(page, "Système", "Accords");
+  await moveTo(page, "/admin/approvals");
   await page.getByText("Faire la rentrée").waitFor();
   await pictures("approvals");
 
@@ -149,10 +156,10 @@ test("a school year waits for a second administrator, and can be taken back afte
   await paul.picture("approval-asked", true);
   await paul.page.getByRole("button", { name: "Approuver" }).click();
   await paul.page.getByText("Fait, approuvé par paul").waitFor();
-  await open(page, "Personnes", "Rentrée");
+  await moveTo(page, "/admin/school-year");
   await page.getByRole("button", { name: "Annuler" }).waitFor();
   await pictures("school-year-past");
-  await open(page, "Système", "Vie privée");
+  await moveTo(page, "/admin/privacy");
   await page.getByRole("link", { name: "PDF : Déclaration d'accessibilité" }).waitFor();
   await pictures("papers");
 });

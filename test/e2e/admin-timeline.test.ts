@@ -3,11 +3,13 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Locator, Page } from "playwright-core";
 import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import { printJob, until } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
 import { consoleAt } from "./console.ts";
 import { hall, heldJobs, pricedJobs, printed, release } from "./hall.ts";
+import { moveTo } from "./shared-console.ts";
 
 const skip = needs("chromium-headless-shell");
 
@@ -46,7 +48,7 @@ test("why somebody could not print is two clicks away: refused with what was mis
   const { page, picture, accessible } = await consoleAt(t, box);
   const desk = counting();
   await desk.click(page.getByPlaceholder(/Chercher une personne/));
-  await page.keyboard.type("pourquoi amelie");
+  await page.keyboard.insertText("pourquoi amelie");
   await page.getByRole("option", { name: /Pourquoi Am.lie/ }).waitFor();
   await page.keyboard.press("Enter");
   await page.getByText("refusée").first().waitFor();
@@ -77,7 +79,7 @@ test("why somebody could not print is two clicks away: refused with what was mis
   await picture("admin-timeline-phone");
 
   // The history of all jobs has the same filters, in its address.
-  await page.goto(new URL("/admin/jobs/ended?state=printed&printer=hall", box.ready.http).href);
+  await moveTo(page, "/admin/jobs/ended?state=printed&printer=hall");
   const printedJob = page.getByRole("link", { name: "Exposé" });
   await printedJob.waitFor();
   await page.getByRole("combobox", { name: "État" }).click();
@@ -98,7 +100,7 @@ test("a stuck job is deleted with a reason and brought back with three clicks; l
   const remove = async (): Promise<void> => {
     await desk.click(page.getByRole("button", { name: "Supprimer Affiche" }));
     await page.getByLabel("Motif").waitFor();
-    await page.keyboard.type("bloquée depuis lundi");
+    await page.keyboard.insertText("bloquée depuis lundi");
   };
   await desk.click(
     page
@@ -108,7 +110,7 @@ test("a stuck job is deleted with a reason and brought back with three clicks; l
   );
   await remove();
   await picture("admin-delete");
-  await accessible();
+  if (isSweep) await accessible();
   await page.keyboard.press("Enter");
   await desk.click(page.getByRole("button", { name: "Annuler" }));
   await page.getByRole("link", { name: "Affiche" }).waitFor();

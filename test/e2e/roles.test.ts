@@ -4,11 +4,13 @@ import { type TestContext, test } from "node:test";
 import { fill, type Key } from "../../daemon/words/index.ts";
 import { needs } from "../setup/tools.ts";
 import type { TestBox } from "./box-process.ts";
-import { browserTestMs as timeout, openBrowser, openWindow, type Window } from "./browser.ts";
-import { enter, password } from "./console.ts";
-import { hall } from "./hall.ts";
+import { browserTestMs as timeout, openBrowser, openWindow, type Window, signInDirectly } from "./browser.ts";
+import { password } from "./console.ts";
+import { sharedHall } from "./hall.ts";
+import { moveTo } from "./shared-console.ts";
 
 const skip = needs("chromium-headless-shell");
+const shared = sharedHall();
 const words = (key: Key): string => fill("fr", key, {});
 
 interface Staff {
@@ -18,42 +20,45 @@ interface Staff {
   readonly scope?: { readonly sites: string[] };
 }
 
-async function consoleOf(t: TestContext, box: TestBox, { login, name, roles, scope }: Staff, look = {}): Promise<Window> {
+async function consoleOf(t: TestContext, box: TestBox, { login, name, roles, scope }: Staff, path: string, look = {}): Promise<Window> {
   const params = { login };
   await box.client.call("POST /api/v1/users", { body: { login, name } });
   await box.client.call("PUT /api/v1/users/{login}/password", { params, body: { password } });
   await box.client.call("PATCH /api/v1/users/{login}", { params, body: { roles: [...roles], ...(scope ? { scope } : {}) } });
   const window = await openWindow(t, await openBrowser(t), look);
-  await window.page.goto(new URL("/admin", box.ready.http).href);
-  await enter(window.page, login);
+  await signInDirectly(window, box, login);
+  await window.page.goto(new URL(path, box.ready.http).href);
   return window;
 }
 
 test("a site's manager finds the people of the site only", { skip, timeout }, async (t) => {
-  const { box } = await hall(t);
+  const { box } = await shared();
   for (const [login, site] of [
     ["lea", "lyon"],
     ["tom", "paris"],
   ] as const)
     await box.client.call("POST /api/v1/users", { body: { login, name: `${login} de ${site}`, site } });
   const manager: Staff = { login: "paul", name: "Paul Girard", roles: ["administrator"], scope: { sites: ["lyon"] } };
-  const window = await consoleOf(t, box, manager, { size: { width: 390, height: 844 } });
+  const window = await consoleOf(t, box, manager, "/admin", { size: { width: 390, height: 844 } });
   const { page, picture } = window;
   await page.getByRole("heading", { level: 1, name: /Paul Girard/ }).waitFor();
   await picture("roles-manager");
-  await page.goto(new URL("/admin/accounts", box.ready.http).href);
+  await moveTo(page, "/admin/accounts");
   await page.getByRole("link", { name: "lea de lyon" }).waitFor();
   assert.equal(await page.getByRole("link", { name: "tom de paris" }).count(), 0);
   await picture("roles-manager-people");
-  await page.goto(new URL("/admin/accounts/tom", box.ready.http).href);
+  await moveTo(page, "/admin/accounts/tom");
   await page.getByRole("alert").first().waitFor();
 });
 
 test("an administrator gives a role on the person's page", { skip, timeout }, async (t) => {
-  const { box } = await hall(t);
-  const { page, picture } = await consoleOf(t, box, { login: "odile", name: "Odile Marchand", roles: ["administrator"] });
-  await page.getByRole("heading", { level: 1, name: /Odile/ }).waitFor();
-  await page.goto(new URL("/admin/accounts/amelie", box.ready.http).href);
+  const { box } = await shared();
+  const { page, picture } = await consoleOf(
+    t,
+    box,
+    { login: "odile", name: "Odile Marchand", roles: ["administrator"] },
+    "/admin/accounts/amelie",
+  );
   await page.getByRole("checkbox", { name: words("roles.cashier") }).check();
   await page.getByRole("combobox", { name: words("roles.sites") }).fill("lyon");
   await page.keyboard.press("Enter");
