@@ -6,7 +6,9 @@ import { access } from "node:fs/promises";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { after, test } from "node:test";
+import type { Page } from "playwright-core";
 import type { ReportView } from "../../daemon/api/contract/reports.ts";
+import type { SimulationView } from "../../daemon/api/contract/simulation.ts";
 import { jobReports } from "../../daemon/domain/report.ts";
 import type { Row } from "../../daemon/domain/ledger.ts";
 import { testDocument } from "../../daemon/printing/printers/calibration.ts";
@@ -136,6 +138,23 @@ test("a ready school: a year whose books add up, three printers, one jammed, and
   if (!needs("slapd")) assert.deepEqual(await sourcesOf("o.faure"), ["personnel"], "a teacher, from the school's directory");
 });
 
+/**
+ * Holds back the strip's order to jam the hall's printer until the next side has come out. The whole job takes under two seconds, and a busy
+ * browser needs longer to draw that side and take a click.
+ */
+async function jamAfterNextSide(page: Page): Promise<void> {
+  const sides = async (): Promise<number> => {
+    const answer = await page.request.get(new URL("/api/v1/kiosk/simulation", page.url()).href);
+    const { printers } = (await answer.json()) as SimulationView;
+    return printers.find(({ name }) => name === "hall")?.sides.length ?? 0;
+  };
+  const before = await sides();
+  await page.route("**/kiosk/simulation/printers/hall", async (route) => {
+    await until("the next side", async () => (await sides()) > before || undefined);
+    await route.fulfill({ response: await route.fetch() });
+  });
+}
+
 test("the strip: a card by name, a jam in the middle, mended again, the pages in the tray, and a copy", {
   skip: needs("chromium-headless-shell"),
   timeout,
@@ -155,10 +174,11 @@ test("the strip: a card by name, a jam in the middle, mended again, the pages in
   await page.locator("[aria-pressed=true]").first().waitFor();
   await strip.getByRole("button", { name: "#", exact: true }).click();
   await page.getByRole("heading", { name: "2 documents à imprimer" }).waitFor();
+  await jamAfterNextSide(page);
+  await strip.getByRole("button", { name: "hall : Bourrage" }).click();
   await strip.getByRole("button", { name: "#", exact: true }).click();
   const paper = strip.getByRole("img");
   await strip.locator("img").nth(3).waitFor();
-  await strip.getByRole("button", { name: "hall : Bourrage" }).click();
   await page.getByRole("heading", { name: "L'imprimante s'est arrêtée" }).waitFor();
   await picture("strip-jam-1280");
   await accessible();

@@ -3,12 +3,11 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { needs } from "../setup/tools.ts";
 import { openBrowser, openWindow, browserTestMs as timeout } from "./browser.ts";
-import { sharedHall } from "./hall.ts";
+import { hall } from "./hall.ts";
 // biome-ignore lint/correctness/useImportExtensions: what runs in a page is JavaScript, its types beside it
 import { drawnIcon, hasWorker, headOf, keptPaths, widerThanWindow } from "./in-page.mjs";
 
 const skip = needs("chromium-headless-shell");
-const shared = sharedHall();
 
 /** Icons that a manifest needs for a home screen, a task list and a splash screen. */
 interface Icon {
@@ -25,7 +24,7 @@ test("nothing keeps a browser from installing the portal: its manifest, its icon
   skip,
   timeout,
 }, async (t) => {
-  const { box } = await shared();
+  const { box } = await hall(t);
   const { page } = await openWindow(t, await openBrowser(t), { size: "phone", worker: true });
   await page.goto(box.ready.http);
   await page.waitForFunction(hasWorker);
@@ -53,13 +52,8 @@ test("nothing keeps a browser from installing the portal: its manifest, its icon
   assert.doesNotMatch(viewport, /user-scalable|maximum-scale/, "who has to can zoom");
   assert.equal((await page.evaluate(drawnIcon, touchIcon)).sizes, "180x180");
   assert.deepEqual([language, await page.evaluate(widerThanWindow)], ["fr", 0]);
-});
 
-test("installed, it opens without a network and says so; the box is never asked from memory", { skip, timeout }, async (t) => {
-  const { box } = await shared();
-  const { page } = await openWindow(t, await openBrowser(t), { size: "phone", worker: true });
-  await page.goto(box.ready.http);
-  await page.waitForFunction(hasWorker);
+  // Installed, it opens without a network and says so; the box is never asked from memory.
   await page.reload();
   await page.getByRole("heading", { name: "Connexion" }).waitFor();
   await page.context().setOffline(true);

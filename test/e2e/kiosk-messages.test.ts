@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import { printJob, until } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
@@ -27,15 +28,20 @@ test("a refund is told before the list; its button leads on, # alone asks which 
   for (const title of ["Un", "Deux", "Trois"]) await printJob(box.ready.ipp, testDocument(title), "amelie", title);
   await pricedJobs(box, 3);
 
-  const wide = await screenAt(t, box, { size: { width: 1280, height: 800 } });
-  const narrow = await screenAt(t, box, { size: { width: 390, height: 844 } });
+  const [wide, narrow] = [
+    { width: 1280, height: 800 },
+    { width: 390, height: 844 },
+  ];
+  const { shows, showsAgain, resize, press, card } = await screenAt(t, box, { size: wide });
   const both = async (heading: string | RegExp, picture: string): Promise<void> => {
-    await wide.shows(heading, `${picture}-1280`);
-    await narrow.shows(heading, `${picture}-390`);
+    await resize(narrow);
+    await shows(heading, `${picture}-390`);
+    await resize(wide);
+    await (isSweep ? shows : showsAgain)(heading, `${picture}-1280`);
   };
-  await wide.card();
+  await card();
   await both(/Essay.*s'est arrêté/, "message");
-  await wide.press("Continuer");
+  await press("Continuer");
   await both("3 documents à imprimer", "message-read");
   await keys(box, "##");
   await both("Lequel ? Tapez son numéro, ou 0 pour tout.", "unchosen");

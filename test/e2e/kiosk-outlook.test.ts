@@ -43,8 +43,8 @@ test("a jam is said before yes, with the printer beside it; what that one cannot
   for (const { size, language, scheme } of isSweep ? looks : looks.slice(0, 1)) {
     const name = `${size.width}-${language}-${scheme}`;
     const en = language === "en";
-    const { page, shows, press, card } = await screenAt(t, box, { size, language, scheme });
-    await shows(en ? /Present your card/ : /Présentez votre carte/, `two-printers-${name}`);
+    const { page, shows, showsAgain, press, card } = await screenAt(t, box, { size, language, scheme });
+    await showsAgain(en ? /Present your card/ : /Présentez votre carte/, `two-printers-${name}`);
     const hinder = async (body: object): Promise<void> => {
       const url = `${box.ready.http}/api/v1/kiosk/simulation/printers/salle`;
       const answer = await page.request.put(url, { data: body, headers: { "quoin-csrf": "kiosk" } });
@@ -64,7 +64,7 @@ test("a jam is said before yes, with the printer beside it; what that one cannot
     await shows("Affiche", `stopped-job-${name}`);
     await press(en ? /At cdi instead/ : /Plutôt sur cdi/);
     await page.getByText(en ? "cdi prints in black only." : "cdi imprime seulement en noir.").waitFor();
-    await shows("Affiche", `no-colour-${name}`);
+    await showsAgain("Affiche", `no-colour-${name}`);
     await press(en ? "Back" : "Retour");
     await press(en ? "Choose all" : "Tout choisir");
     await press(en ? /Continue/ : /Continuer/);
@@ -121,17 +121,24 @@ test("a login and a password by the keys on the screen, or by a keyboard alone; 
   const params = { login: "amelie" };
   await box.client.call("PUT /api/v1/users/{login}/password", { params, body: { password: "Bonjour-42" } });
   await box.client.call("PUT /api/v1/users/{login}/pin", { params, body: { pin: "2580" } });
-  for (const { size, language, scheme } of [
+  const visits = [
     { size: middle, language: "fr", scheme: "light" },
     { size: small, language: "fr", scheme: "dark" },
-    { size: large, language: "en", scheme: "light" },
     { size: phone, language: "fr", scheme: "dark" },
-  ] as const) {
+    { size: large, language: "en", scheme: "light" },
+  ] as const;
+  const first = await screenAt(t, box, visits[0]);
+  for (const { size, language, scheme } of isSweep ? visits : visits.slice(0, 3)) {
     const en = language === "en";
-    const { page, shows, press } = await screenAt(t, box, { size, language, scheme });
+    const { page, shows, showsAgain, resize, press } = language === "fr" ? first : await screenAt(t, box, { size, language, scheme });
+    await page.emulateMedia({ colorScheme: scheme });
+    await resize(size);
     await press(en ? "Login and password" : "Identifiant et mot de passe");
     await page.getByRole("textbox", { name: en ? "Login" : "Identifiant" }).waitFor();
-    await shows(en ? "Login and password" : "Identifiant et mot de passe", `login-${size.width}-${language}-${scheme}`);
+    await (size === middle ? shows : showsAgain)(
+      en ? "Login and password" : "Identifiant et mot de passe",
+      `login-${size.width}-${language}-${scheme}`,
+    );
     if (size === phone || size === large) {
       // No touch: what Tab and Enter reach.
       await page.keyboard.type("amelie");
@@ -149,24 +156,25 @@ test("a login and a password by the keys on the screen, or by a keyboard alone; 
       await touch("Bonjour");
       await press("Signes");
       await touch("-");
-      await shows("Identifiant et mot de passe", `login-signs-${size.width}`);
+      await showsAgain("Identifiant et mot de passe", `login-signs-${size.width}`);
       await touch(size === small ? "43" : "42");
       await press("Se connecter");
       if (size === small) {
         await page.getByRole("alert").waitFor();
         await shows(/./, "login-wrong-480");
         await press("Continuer");
+        await page.getByRole("heading", { name: /Présentez votre carte/ }).waitFor();
         continue;
       }
     }
-    await shows(en ? "Nothing to print" : "Aucun document à imprimer", `signed-in-${size.width}`);
+    await (size === middle ? shows : showsAgain)(en ? "Nothing to print" : "Aucun document à imprimer", `signed-in-${size.width}`);
     await press(en ? "Leave" : "Quitter");
   }
 });
 
 test("a part that cannot be fetched does not blank the screen for good: it begins anew by itself", { skip, timeout }, async (t) => {
   const { box } = await hall(t);
-  const { page, press, shows } = await screenAt(t, box, { size: middle, worker: false });
+  const { page, press, showsAgain } = await screenAt(t, box, { size: middle, worker: false });
   const parts = "**/assets/login-*.js";
   let refused = 0;
   await page.route(parts, (route) => {
@@ -178,5 +186,5 @@ test("a part that cannot be fetched does not blank the screen for good: it begin
   assert.ok(refused > 0);
   await page.unroute(parts);
   await press("Identifiant et mot de passe");
-  await shows("Identifiant et mot de passe", "login-again");
+  await showsAgain("Identifiant et mot de passe", "login-again");
 });

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import type { TestContext } from "node:test";
 import type { Page } from "playwright-core";
+import { isSweep } from "../runner/sweeps.ts";
 import type { TestBox } from "./box-process.ts";
 import { type Look, openBrowser, openWindow } from "./browser.ts";
 // biome-ignore lint/correctness/useImportExtensions: what runs in a page is JavaScript, its types beside it
@@ -11,6 +12,10 @@ export interface Screen {
   readonly page: Page;
   /** Waits for this heading, looks whether all of it can be read, reached and pressed, and takes a picture. */
   shows(heading: string | RegExp, picture: string): Promise<void>;
+  /** The same for a kind of screen that the file checks with `shows` elsewhere: axe looks at it in sweeps only. */
+  showsAgain(heading: string | RegExp, picture: string): Promise<void>;
+  /** Gives the open page another size, which costs a tenth of a second window. */
+  resize(size: ScreenLook["size"]): Promise<void>;
   picture(name: string): Promise<void>;
   press(name: string | RegExp): Promise<void>;
   card(number?: string): Promise<unknown>;
@@ -28,14 +33,23 @@ export async function screenAt(t: TestContext, box: TestBox, look: ScreenLook): 
   // The demonstration's strip is looked at by its own test.
   await page.addInitScript("localStorage.getItem('quoin-simulation') ?? localStorage.setItem('quoin-simulation', 'no')");
   await page.goto(address);
+  const isLegible: Screen["shows"] = async (heading, name) => {
+    await page.getByRole("heading", { level: 1, name: heading }).waitFor();
+    await page.locator("[data-settling=false]").waitFor();
+    await picture(`kiosk-${name}`);
+    await legible(page, { text: 20, touch: 64 }); // Sizes that every screen needs
+  };
+  const shows: Screen["shows"] = async (heading, name) => {
+    await isLegible(heading, name);
+    await accessible("color-contrast-enhanced");
+  };
   return {
     page,
-    shows: async (heading, name) => {
-      await page.getByRole("heading", { level: 1, name: heading }).waitFor();
-      await page.locator("[data-settling=false]").waitFor();
-      await picture(`kiosk-${name}`);
-      await legible(page, { text: 20, touch: 64 }); // Sizes that every screen needs
-      await accessible("color-contrast-enhanced");
+    shows,
+    showsAgain: isSweep ? shows : isLegible,
+    resize: async (size) => {
+      await page.setViewportSize(size);
+      await page.evaluate("new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)))");
     },
     picture: (name) => picture(`kiosk-${name}`),
     press: (label) =>

@@ -24,12 +24,12 @@ const send = (box: TestBox, ...titles: string[]): Promise<unknown> =>
 test("a card, the list with its price, one chosen, printed, the result, and the next person", { skip, timeout }, async (t) => {
   const { box, printer } = await hall(t, { printer: { pageMs: 400, finishings: [3, 4, 5] } });
   await send(box, "Rapport de stage");
-  const { page, shows, press, card } = await screenAt(t, box, { size: middle });
+  const { page, shows, showsAgain, press, card } = await screenAt(t, box, { size: middle });
   await shows(/Présentez votre carte/, "idle-800");
   assert.equal(new URL(page.url()).hash, "");
   await card();
   await page.getByText("Crédit 5,00 €").waitFor();
-  await shows("1 document à imprimer", "list-800");
+  await showsAgain("1 document à imprimer", "list-800");
   await press(/Rapport de stage/);
   await page.getByRole("button", { name: /Imprimer 1 document.*0,30 €/ }).waitFor();
   await shows("1 document à imprimer", "chosen-800");
@@ -56,10 +56,10 @@ test("a card, the list with its price, one chosen, printed, the result, and the 
   await press("English");
   await page.getByText("3 pages printed").waitFor();
   await press("Leave");
-  await shows(/Présentez votre carte/, "idle-again-800");
+  await showsAgain(/Présentez votre carte/, "idle-again-800");
 });
 
-/** Each layout once in the first ones; the others are for sweeps. */
+/** The smallest screen is the first; the others are for sweeps. */
 const looks = [
   { size: small, language: "fr", scheme: "dark" },
   { size: large, language: "en", scheme: "light" },
@@ -69,7 +69,7 @@ const looks = [
   { size: large, language: "fr", scheme: "dark" },
 ] as const;
 
-for (const look of isSweep ? looks : looks.slice(0, 2)) {
+for (const look of isSweep ? looks : looks.slice(0, 1)) {
   const { size, language, scheme } = look;
   const name = `${size.width}-${language}-${scheme}`;
   const en = language === "en";
@@ -79,7 +79,7 @@ for (const look of isSweep ? looks : looks.slice(0, 2)) {
   }, async (t) => {
     const { box } = await hall(t, { printer: { pageMs: 200, finishings: [3, 4, 5] } });
     await send(box, "Rapport de stage sur la qualité de l'eau.pdf", "Exposé", "affiche-fête-du-lycée-format-A3.pdf", "", "Notes");
-    const { page, shows, press, card } = await screenAt(t, box, look);
+    const { page, shows, showsAgain, press, card } = await screenAt(t, box, look);
     await shows(en ? /Present your card/ : /Présentez votre carte/, `idle-${name}`);
     await press("1");
     await press("2");
@@ -94,9 +94,9 @@ for (const look of isSweep ? looks : looks.slice(0, 2)) {
     const waiting = en ? "5 documents to print" : "5 documents à imprimer";
     await shows(waiting, `list-${name}`);
     await press(/Exposé/);
-    await shows(waiting, `chosen-${name}`);
+    await showsAgain(waiting, `chosen-${name}`);
     await press("Options");
-    await shows("Exposé", `job-${name}`);
+    await showsAgain("Exposé", `job-${name}`);
     if (size === small || size === middle) {
       await press(en ? "More choices" : "Autres choix");
       await shows("Exposé", `more-${name}`);
@@ -126,11 +126,11 @@ for (const look of isSweep ? looks : looks.slice(0, 2)) {
     await press(en ? /Print all/ : /Tout imprimer/);
     await press(en ? /Print 15 pages/ : /Imprimer 15 pages/);
     await page.getByText(en ? /Document 2 of 4/ : /Document 2 sur 4/).waitFor();
-    await shows(en ? "Printing" : "Impression en cours", `printing-${name}`);
+    await showsAgain(en ? "Printing" : "Impression en cours", `printing-${name}`);
     await page.getByText(en ? "15 pages printed · €1.50" : "15 pages imprimées · 1,50 €").waitFor();
-    await shows(en ? "Done" : "C'est fait", `result-${name}`);
+    await showsAgain(en ? "Done" : "C'est fait", `result-${name}`);
     await press(en ? "Leave" : "Quitter");
-    await shows(en ? /Present your card/ : /Présentez votre carte/, `idle-${name}`);
+    await showsAgain(en ? /Present your card/ : /Présentez votre carte/, `idle-${name}`);
   });
 }
 
@@ -138,14 +138,14 @@ test("a code and a PIN on the touched pad; a wrong PIN and an unknown card are t
   const { box } = await hall(t);
   await box.client.call("PUT /api/v1/users/{login}/code", { params: { login: "amelie" }, body: { code: "4829137" } });
   await box.client.call("PUT /api/v1/users/{login}/pin", { params: { login: "amelie" }, body: { pin: "2580" } });
-  const { page, shows, press, card } = await screenAt(t, box, { size: middle });
+  const { page, shows, showsAgain, press, card } = await screenAt(t, box, { size: middle });
   const type = async (digits: string): Promise<void> => {
     for (const digit of digits) await page.getByRole("button", { name: digit, exact: true }).click();
     await press("Valider");
   };
   await page.getByRole("heading", { name: /Présentez votre carte/ }).waitFor();
   await type("4829137");
-  await shows("Votre code PIN", "pin-800");
+  await showsAgain("Votre code PIN", "pin-800");
   await type("1111");
   await page.getByRole("alert").waitFor();
   await shows("Votre code PIN", "pin-wrong-800");
@@ -203,30 +203,27 @@ test("a jam: what stopped, waiting or being refunded, and what came back", { ski
   const { box, printer } = await ownHall(t, { box: { env: clock.env }, printer: { pageMs: 20 } });
   await send(box, "Essay");
   printer.jam(1);
-  for (const look of [
-    { size: middle, name: "800" },
-    { size: small, name: "480" },
-  ]) {
-    const { page, shows, press, card } = await screenAt(t, box, { size: look.size });
-    if (look.size === middle) {
-      await card();
-      await press(/Essay/);
-      await press(/Imprimer 1 document/);
-    }
-    await shows("L'imprimante s'est arrêtée", `stopped-${look.name}`);
-    if (look.size === middle) await clock.forward(box, 125);
-    await page.getByRole("button", { name: "Attendre" }).waitFor();
-    await shows("L'imprimante s'est arrêtée", `stopped-offer-${look.name}`);
-    if (look.size === middle) continue;
-    await press("Attendre");
-    await press(/Arrêter et être remboursé/);
-    await page.getByText(/remboursés? pour les pages/).waitFor();
-    await shows("Tout n'a pas été imprimé", "refunded-480");
-    await press("Quitter");
-    // The job took its jam along: what the printer says at its end is what the screen says.
-    await page.getByText("prête").waitFor();
-    await shows(/Présentez votre carte/, "idle-mended-480");
-  }
+  const { page, shows, showsAgain, resize, press, card } = await screenAt(t, box, { size: middle });
+  await card();
+  await press(/Essay/);
+  await press(/Imprimer 1 document/);
+  await showsAgain("L'imprimante s'est arrêtée", "stopped-800");
+  await clock.forward(box, 125);
+  await page.getByRole("button", { name: "Attendre" }).waitFor();
+  await showsAgain("L'imprimante s'est arrêtée", "stopped-offer-800");
+  // A page that is opened during the jam makes the same offer.
+  await resize(small);
+  await page.reload();
+  await page.getByRole("button", { name: "Attendre" }).waitFor();
+  await shows("L'imprimante s'est arrêtée", "stopped-offer-480");
+  await press("Attendre");
+  await press(/Arrêter et être remboursé/);
+  await page.getByText(/remboursés? pour les pages/).waitFor();
+  await shows("Tout n'a pas été imprimé", "refunded-480");
+  await press("Quitter");
+  // The job took its jam along: what the printer says at its end is what the screen says.
+  await page.getByText("prête").waitFor();
+  await showsAgain(/Présentez votre carte/, "idle-mended-480");
   assert.equal((await printed(box))[0]?.charged, 500);
   assert.equal((await person(box)).reserved, 0);
 });
@@ -241,7 +238,7 @@ test("more than a page of documents, credit for a part of them, and a quiet visi
     [large, "1280"],
   ] as const;
   for (const [size, name] of isSweep ? all : all.slice(0, 1)) {
-    const { page, shows, press, card } = await screenAt(t, box, { size, scheme: size === small ? "light" : "dark" });
+    const { page, shows, showsAgain, press, card } = await screenAt(t, box, { size, scheme: size === small ? "light" : "dark" });
     await card();
     await page.getByText("0,30 €").nth(7).waitFor();
     await shows(/18 documents à imprimer · page 1 sur 3/, `many-${name}`);
@@ -252,7 +249,7 @@ test("more than a page of documents, credit for a part of them, and a quiet visi
     await page.getByRole("heading", { name: /page 2 sur 3/ }).waitFor();
     await press(/Tout choisir/);
     await page.locator("[aria-pressed=true]").first().waitFor();
-    await shows(/page 2 sur 3/, `all-${name}`);
+    await showsAgain(/page 2 sur 3/, `all-${name}`);
     await press(/Continuer.*5,40/);
     await shows("18 documents à imprimer", `covered-${name}`);
     await page.getByRole("button", { name: /Imprimer 16 sur 18.*4,80 €/ }).waitFor();

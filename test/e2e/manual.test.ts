@@ -11,9 +11,10 @@ import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import { until } from "./box-process.ts";
 import { openBrowser, openWindow, browserTestMs as timeout } from "./browser.ts";
-import { hall } from "./hall.ts";
+import { sharedHall } from "./hall.ts";
 
 const skip = needs("chromium-headless-shell");
+const shared = sharedHall();
 
 test(`${isSweep ? "every picture" : "each picture of the portal"} in the manual still shows what its page says, in both languages`, {
   skip,
@@ -40,7 +41,7 @@ function firstChange(before: string, now: string): string {
 }
 
 test("a page leads to its place in the manual, in its language; search and the other language lead on", { skip, timeout }, async (t) => {
-  const { box } = await hall(t);
+  const { box } = await shared();
   const { page, picture, accessible } = await openWindow(t, await openBrowser(t));
   await page.goto(box.ready.http);
   const [tab] = await Promise.all([page.context().waitForEvent("page"), page.getByRole("link", { name: "Aide" }).click()]);
@@ -58,7 +59,7 @@ test("a page leads to its place in the manual, in its language; search and the o
   await page.keyboard.press("Enter");
   await page.waitForURL("**/help/fr/printers#calibrate");
   await picture("help-chapter");
-  await accessible();
+  if (isSweep) await accessible();
   await page.getByRole("link", { name: "English" }).click();
   await page.waitForURL("**/help/en/printers#calibrate");
   await page.getByRole("heading", { level: 1, name: "Printers" }).waitFor();
@@ -76,12 +77,13 @@ for (const look of isSweep ? looks : looks.slice(0, 1))
     skip,
     timeout,
   }, async (t) => {
-    const { box } = await hall(t);
+    const { box } = await shared();
     const { page, picture, accessible } = await openWindow(t, await openBrowser(t), look);
     for (const chapter of ["", "at-the-printer", "network", "commands", "glossary"]) {
       await page.goto(`${box.ready.http}/help/${look.language}/${chapter}`);
       await page.getByRole("heading", { level: 1 }).waitFor();
-      await accessible();
+      // One chapter with pictures and one with tables stand for the others.
+      if (isSweep || chapter === "at-the-printer" || chapter === "network") await accessible();
       await picture(`help-${look.size}-${look.language}-${look.scheme}-${chapter || "contents"}`);
       assert.ok(await page.evaluate("document.documentElement.scrollWidth <= innerWidth"), `${chapter} is too wide`);
     }

@@ -6,18 +6,18 @@ import { needs } from "../setup/tools.ts";
 import { printJob } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
 import { hall, person, pricedJobs, printed } from "./hall.ts";
-import { amelieAt, tab } from "./portal-person.ts";
+import { amelieAt, sharedPortal, tab } from "./portal-person.ts";
 
 const skip = needs("chromium-headless-shell");
+const shared = sharedPortal({ size: "phone" }, { printer: { finishings: [3, 4, 5] } });
 
 test("three documents: some pages of one, two together at one price, the one that is too dear says what is missing and becomes a booklet", {
   skip,
   timeout,
-}, async (t) => {
-  const { box, printer } = await hall(t, { printer: { finishings: [3, 4, 5] } });
+}, async () => {
+  const { box, printer, page, picture, accessible } = await shared();
   for (const title of ["Un", "Deux", "Trois"]) await printJob(box.ready.ipp, testDocument(title), "amelie", title);
   await pricedJobs(box, 3);
-  const { page, picture, accessible } = await amelieAt(t, box, { size: "phone" });
   const dear = page.getByRole("article", { name: "Trois" });
   const [explained] = await Promise.all([
     page.waitForRequest(/\/me\/quote/),
@@ -87,9 +87,8 @@ test("three documents: some pages of one, two together at one price, the one tha
   );
 });
 
-test("an address is copied where the browser keeps its clipboard from pages without TLS", { skip, timeout }, async (t) => {
-  const { box } = await hall(t);
-  const { page, picture, accessible } = await amelieAt(t, box, { size: "phone" });
+test("an address is copied where the browser keeps its clipboard from pages without TLS", { skip, timeout }, async () => {
+  const { page, picture, accessible } = await shared();
   await page.addInitScript("Object.defineProperty(navigator, 'clipboard', { value: undefined })");
   await tab(page, "portal.printers").waitFor();
   await page.reload();

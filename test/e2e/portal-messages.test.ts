@@ -2,16 +2,17 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import { printJob, priced } from "./box-process.ts";
-import { browserTestMs as timeout } from "./browser.ts";
+import { browserTestMs as timeout, sizes } from "./browser.ts";
 import { hall, pricedJobs } from "./hall.ts";
 import { screenAt } from "./kiosk-screen.ts";
 import { amelieAt, tab, unfold } from "./portal-person.ts";
 
 const skip = needs("chromium-headless-shell");
 
-test("a print is told with its price as chosen: to be confirmed, after a reload and on another device too", {
+test("a print is told with its price as chosen: to be confirmed, after a reload, on another device and at the printer too", {
   skip,
   timeout,
 }, async (t) => {
@@ -38,6 +39,28 @@ test("a print is told with its price as chosen: to be confirmed, after a reload 
   await other.goto(box.ready.http);
   await other.getByRole("button", { name: "J'ai lu" }).click();
   await told.waitFor({ state: "detached" });
+  await other.close();
+
+  // The next one is there at the printer, too; confirmed there, it leaves the portal.
+  await printJob(box.ready.ipp, testDocument("Essay"), "amelie", "Rapport");
+  await priced(box);
+  await page.getByRole("button", { name: /Imprimer 3 pages/ }).click();
+  await told.waitFor();
+  const { shows, showsAgain, resize, press, card, page: screen } = await screenAt(t, box, { size: sizes.kiosk });
+  for (const [size, answer] of [
+    [{ width: 480, height: 320 }, "Plus tard"],
+    [sizes.kiosk, "J'ai lu"],
+  ] as const) {
+    const check = isSweep || size === sizes.kiosk ? shows : showsAgain;
+    await resize(size);
+    await screen.getByRole("heading", { name: /Présentez votre carte/ }).waitFor();
+    await card();
+    await check(/Rapport.*est imprimé.*0,30/, `message-${size.width}`);
+    await press(answer);
+    await check("Aucun document à imprimer", `message-over-${size.width}`);
+    await press("Quitter");
+  }
+  await told.waitFor({ state: "detached" });
 
   // A message that asks for no answer is behind the bell.
   const jobNumber = await printJob(box.ready.ipp, testDocument("Letter"), "amelie", "Lettre");
@@ -51,31 +74,4 @@ test("a print is told with its price as chosen: to be confirmed, after a reload 
   await messages.getByText(/en double/).waitFor();
   await messages.getByRole("button", { name: "Fermer" }).click();
   await messages.getByText("Aucun message.").waitFor();
-});
-
-test("a message to confirm is there at the printer, too; confirmed there, it leaves the portal", { skip, timeout }, async (t) => {
-  const { box } = await hall(t);
-  const { page } = await amelieAt(t, box, { size: "phone" });
-  await tab(page, "portal.account").click();
-  await unfold(page, "portal.notices");
-  await page.getByRole("combobox", { name: "Document imprimé" }).click();
-  await page.getByRole("option", { name: "message à confirmer", exact: true }).click();
-  await tab(page, "portal.to-print").click();
-  await printJob(box.ready.ipp, testDocument("Essay"), "amelie", "Rapport");
-  await priced(box);
-  await page.getByRole("button", { name: /Imprimer 3 pages/ }).click();
-  const told = page.getByText(/Rapport.*est imprimé/);
-  await told.waitFor();
-  for (const [width, height] of [
-    [480, 320],
-    [800, 480],
-  ] as const) {
-    const { shows, press, card } = await screenAt(t, box, { size: { width, height } });
-    await card();
-    await shows(/Rapport.*est imprimé.*0,30/, `message-${width}`);
-    await press(width === 480 ? "Plus tard" : "J'ai lu");
-    await shows("Aucun document à imprimer", `message-over-${width}`);
-    await press("Quitter");
-  }
-  await told.waitFor({ state: "detached" });
 });

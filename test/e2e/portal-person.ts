@@ -1,17 +1,37 @@
 // Amélie before the portal, in a browser of her own.
-import type { TestContext } from "node:test";
+import { after } from "node:test";
 import { fill, type Key, say } from "../../daemon/words/index.ts";
 import type { TestBox } from "./box-process.ts";
-import { type Look, openBrowser, openWindow, password, signInDirectly, type Window } from "./browser.ts";
+import { type Ending, type Look, openBrowser, openWindow, password, signInDirectly, type Window } from "./browser.ts";
+import { type Hall, sharedHall } from "./hall.ts";
+// biome-ignore lint/correctness/useImportExtensions: what runs in a page is JavaScript, its types beside it
+import { goTo, isSettled } from "./in-page.mjs";
 
 export { password };
 
-export async function amelieAt(t: TestContext, box: TestBox, look: Look): Promise<Window> {
+export async function amelieAt(t: Ending, box: TestBox, look: Look): Promise<Window> {
   await box.client.call("PUT /api/v1/users/{login}/password", { params: { login: "amelie" }, body: { password } });
   const window = await openWindow(t, await openBrowser(t), look);
   await signInDirectly(window, box, "amelie");
   await window.page.goto(box.ready.http);
   return window;
+}
+
+/** One box and one window for those tests of a file that leave each other's documents alone. Each test begins at the portal's first page. */
+export function sharedPortal(look: Look, options?: Parameters<typeof sharedHall>[0]): () => Promise<Hall & Window> {
+  const ends: (() => unknown)[] = [];
+  after(async () => {
+    for (const end of ends) await end();
+  });
+  const place = sharedHall(options);
+  const ending: Ending = { after: (end) => void ends.push(end as () => unknown) };
+  let opened: Promise<Window> | undefined;
+  return async () => {
+    const here = await place();
+    const window = await (opened ??= amelieAt(ending, here.box, look));
+    await window.page.evaluate(goTo, "/");
+    return { ...here, ...window };
+  };
 }
 
 export async function signIn(page: Window["page"], url: string, language: "fr" | "en" = "fr"): Promise<void> {
@@ -30,10 +50,11 @@ interface SentFile {
 
 /** Files chosen as a person chooses them, without one on the disk. */
 export async function choose(page: Window["page"], ...files: readonly SentFile[]): Promise<void> {
-  const [chooser] = await Promise.all([
-    page.waitForEvent("filechooser"),
-    page.getByRole("button", { name: say("fr", "portal.send.title") }).click(),
-  ]);
+  const button = page.getByRole("button", { name: say("fr", "portal.send.title") });
+  // The button of a list that is still loading is replaced once the list is known to be empty, and files given to the old one go nowhere.
+  await button.waitFor();
+  await page.waitForFunction(isSettled);
+  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), button.click()]);
   await chooser.setFiles([...files]);
 }
 

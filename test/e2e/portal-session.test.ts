@@ -10,7 +10,10 @@ import { amelieAt, password, tab, unfold } from "./portal-person.ts";
 
 const skip = needs("chromium-headless-shell");
 
-test("signed out elsewhere: what was typed is still there after signing in again", { skip, timeout }, async (t) => {
+test("signed out elsewhere: what was typed is still there after signing in again; a job deleted a moment before signing out is deleted all the same", {
+  skip,
+  timeout,
+}, async (t) => {
   const { box } = await hall(t);
   const { page, picture, accessible } = await amelieAt(t, box, { size: "phone" });
   await tab(page, "portal.account").click();
@@ -20,6 +23,7 @@ test("signed out elsewhere: what was typed is still there after signing in again
   await other.goto(new URL("/my/account", box.ready.http).href);
   await other.getByRole("button", { name: "Déconnexion" }).click();
   await other.getByRole("heading", { name: "Connexion" }).waitFor();
+  await other.close();
   await page.getByText("Votre session est terminée").waitFor();
   await picture("portal-session-ended");
   await accessible();
@@ -30,14 +34,11 @@ test("signed out elsewhere: what was typed is still there after signing in again
   await page.getByText("Ce que vous avez imprimé").waitFor();
   assert.equal(await page.getByLabel("Nouveau mot de passe, 8 caractères au moins").inputValue(), "half of a new secr");
   await page.getByRole("row", { name: /Impression 0 %/ }).waitFor();
-});
 
-test("a job that was deleted a moment before signing out is deleted all the same", { skip, timeout }, async (t) => {
-  const { box } = await hall(t);
   await printJob(box.ready.ipp, testDocument("Essay"), "amelie", "Rapport");
   await pricedJobs(box, 1);
-  const { page } = await amelieAt(t, box, { size: "phone" });
-  await page.getByRole("button", { name: "Supprimer" }).click();
+  await tab(page, "portal.to-print").click();
+  await page.getByRole("article", { name: "Rapport" }).getByRole("button", { name: "Supprimer" }).click();
   await page.getByText("est supprimé").waitFor();
   await tab(page, "portal.account").click();
   await page.getByRole("button", { name: "Déconnexion" }).click();

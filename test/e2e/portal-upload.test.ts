@@ -2,15 +2,17 @@
 // sentence.
 import { test } from "node:test";
 import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
-import { hallConfig } from "./box-process.ts";
+import { hallConfig, until } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
 import { hall, pricedJobs } from "./hall.ts";
 // biome-ignore lint/correctness/useImportExtensions: what runs in a page is JavaScript, its types beside it
 import { hasFirstPages } from "./in-page.mjs";
-import { amelieAt, choose } from "./portal-person.ts";
+import { amelieAt, choose, sharedPortal } from "./portal-person.ts";
 
 const skip = needs("chromium-headless-shell");
+const shared = sharedPortal({ size: "phone" }, { box: { config: `${hallConfig}\nspool: { maxDocumentBytes: 1 MiB }\n` } });
 const pdf = (name: string, text = "Talk") => ({ name, mimeType: "application/pdf", buffer: Buffer.from(testDocument(text)) });
 /** One black dot on nothing. */
 const png = Buffer.from("iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNkYPhfDwAChwGA60e6kgAAAABJRU5ErkJggg==", "base64");
@@ -42,15 +44,14 @@ test("several at once, a PNG among them: each waits with its pages and price, an
   await page.reload();
   await page.getByRole("article", { name: "Exposé.pdf" }).waitFor();
   await picture("portal-waiting-dark");
-  await accessible();
+  if (isSweep) await accessible();
 });
 
 test("empty, too large, of the wrong kind, sent twice, with a name that lies or never ends: a sentence each, and the good one arrives", {
   skip,
   timeout,
-}, async (t) => {
-  const { box } = await hall(t, { box: { config: `${hallConfig}\nspool: { maxDocumentBytes: 1 MiB }\n` } });
-  const { page, picture, accessible } = await amelieAt(t, box, { size: "phone" });
+}, async () => {
+  const { page, picture, accessible } = await shared();
   const lie = "\u202Efdp.exe";
   const thesis = pdf(`${"a".repeat(10_000)}.pdf`);
   await choose(
@@ -76,11 +77,18 @@ test("empty, too large, of the wrong kind, sent twice, with a name that lies or 
 });
 
 test("cut in the middle, twice: the page says so, keeps the file, and sends it when asked", { skip, timeout }, async (t) => {
-  const { box } = await hall(t);
-  const { page, picture } = await amelieAt(t, box, { size: "desk" });
-  await page.route("**/api/v1/me/documents*", (route) => route.abort("connectionreset"), { times: 2 });
+  const { page, picture } = await shared();
+  // Two uploads are cut, the third arrives, and the fourth is never answered.
+  let uploads = 0;
+  await page.route("**/api/v1/me/documents*", async (route) => {
+    uploads++;
+    if (uploads <= 2) await route.abort("connectionreset");
+    else if (uploads === 3) await route.continue();
+  });
+  t.after(() => page.unrouteAll({ behavior: "ignoreErrors" }));
   await choose(page, pdf("Thèse.pdf"));
-  for (const _ of ["once", "twice"]) {
+  for (const cut of [1, 2]) {
+    await until("the upload to be cut", async () => uploads === cut || undefined);
     await page.getByText("a été interrompu").waitFor();
     await picture("portal-cut");
     await page.getByRole("button", { name: "Envoyer de nouveau" }).click();
@@ -89,8 +97,7 @@ test("cut in the middle, twice: the page says so, keeps the file, and sends it w
     .getByRole("article", { name: "Thèse.pdf" })
     .getByRole("button", { name: /Imprimer 3 pages/ })
     .waitFor();
-  await page.route("**/api/v1/me/documents*", () => undefined, { times: 1 });
   await choose(page, pdf("Lent.pdf"));
   await page.getByRole("button", { name: "Arrêter" }).click();
-  await page.getByText("L'envoi de « ").waitFor();
+  await page.getByRole("alert").filter({ hasText: "L'envoi de « " }).getByRole("button", { name: "Fermer" }).click();
 });

@@ -3,20 +3,23 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { testDocument } from "../../daemon/printing/printers/calibration.ts";
 import { say } from "../../daemon/words/index.ts";
+import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import { printJob, priced, until } from "./box-process.ts";
-import { openBrowser, openWindow, browserTestMs as timeout, savedText } from "./browser.ts";
-import { again, hall, heldJobs, ownHall, person, printed, says } from "./hall.ts";
+import { openBrowser, openWindow, browserTestMs as timeout, savedText, sizes } from "./browser.ts";
+import { again, heldJobs, ownHall, person, printed, says } from "./hall.ts";
 // biome-ignore lint/correctness/useImportExtensions: what runs in a page is JavaScript, its types beside it
 import { hasWorker } from "./in-page.mjs";
-import { amelieAt, password, signIn, tab, unfold } from "./portal-person.ts";
+import { amelieAt, password, sharedPortal, signIn, tab, unfold } from "./portal-person.ts";
 
 const skip = needs("chromium-headless-shell");
-test("on a phone: what waits, with its price; changed to two copies; printed; in the history", { skip, timeout }, async (t) => {
-  const { box, printer } = await hall(t);
+const shared = sharedPortal({ size: "phone" });
+
+test("on a phone: what waits, with its price; changed to two copies; printed; in the history", { skip, timeout }, async () => {
+  const { box, printer, page, picture, accessible } = await shared();
+  await page.setViewportSize(sizes.phone);
   await printJob(box.ready.ipp, testDocument("Essay"), "amelie", "Rapport de stage");
   await priced(box);
-  const { page, picture, accessible } = await amelieAt(t, box, { size: "phone" });
   await page.getByRole("button", { name: /Imprimer 3 pages à hall · 0,30/ }).waitFor();
   await picture("portal-waiting");
   await accessible();
@@ -69,15 +72,15 @@ test("on a phone: what waits, with its price; changed to two copies; printed; in
   await accessible();
 });
 
-test("the account: use, code, language; signed out elsewhere it asks again", { skip, timeout }, async (t) => {
-  const { box } = await hall(t);
-  const { page, picture, accessible } = await amelieAt(t, box, { size: "desk" });
+test("the account: use, code, language; signed out elsewhere it asks again", { skip, timeout }, async () => {
+  const { box, page, picture, accessible } = await shared();
+  await page.setViewportSize(sizes.desk);
   await tab(page, "portal.account").click();
   await page.getByText("Ce que vous avez imprimé").waitFor();
   await picture("portal-account", true);
-  await accessible();
+  if (isSweep) await accessible();
   await unfold(page, "portal.mine", "portal.secrets", "portal.cards");
-  await accessible();
+  if (isSweep) await accessible();
   await page.getByRole("button", { name: "Nouveau code" }).click();
   const told = (await page.getByText(/^Votre nouveau code\s: \d{5}$/).textContent()) ?? "";
   await page.getByText("Vous avez déjà un code.").waitFor();
@@ -112,14 +115,25 @@ test("the account: use, code, language; signed out elsewhere it asks again", { s
   await page.getByRole("heading", { name: "Printers" }).waitFor();
   await picture("portal-printers");
   await accessible();
+  // The window and the account are shared with tests that read French.
+  await page
+    .getByRole("navigation")
+    .getByRole("link", { name: say("en", "portal.account") })
+    .click();
+  await page.getByRole("heading", { name: say("en", "portal.mine"), exact: true }).click();
+  await page.getByText("Français").click();
+  await page.getByText("Ce que vous avez imprimé").waitFor();
 });
 
-test("over TLS: a cookie of the safe name only, live news, and no way in by the other door with it", { skip, timeout }, async (t) => {
+test("over TLS: a cookie of the safe name only, live news, no way in by the other door with it, and a wrong password told in a sentence", {
+  skip,
+  timeout,
+}, async (t) => {
   const { box } = await ownHall(t, { box: { args: ["--https", "127.0.0.1:0"] } });
   const url = box.ready.https ?? "";
   assert.match(url, /^https:/);
   await box.client.call("PUT /api/v1/users/{login}/password", { params: { login: "amelie" }, body: { password } });
-  const { page } = await openWindow(t, await openBrowser(t), { size: "phone", ignoreCertificate: true });
+  const { page, picture, accessible } = await openWindow(t, await openBrowser(t), { size: "phone", ignoreCertificate: true });
   await signIn(page, url);
   await page.getByText(say("fr", "portal.to-print.none")).waitFor();
   const cookies = await page.context().cookies();
@@ -131,6 +145,12 @@ test("over TLS: a cookie of the safe name only, live news, and no way in by the 
   await page.getByText("Heard at once").waitFor({ timeout: 5_000 });
   await page.goto(box.ready.http);
   await page.getByRole("heading", { name: "Connexion" }).waitFor();
+  await picture("sign-in");
+  await accessible();
+  await page.getByLabel("Identifiant").fill("amelie");
+  await page.getByLabel("Mot de passe", { exact: true }).fill("wrong");
+  await page.getByRole("button", { name: "Se connecter" }).click();
+  assert.match((await page.getByRole("alert").textContent()) ?? "", /Identifiant ou mot de passe incorrect/);
 });
 
 test("the box is switched off and on under an open page: the page says so, keeps what it shows, and catches up", {
@@ -155,17 +175,4 @@ test("the box is switched off and on under an open page: the page says so, keeps
   await page.getByText("Before").waitFor();
   await printJob(life.ready.ipp, testDocument("Essay"), "amelie", "After");
   await page.getByText("After").waitFor({ timeout: 10_000 });
-});
-
-test("a wrong password is told in a sentence, and nothing else", { skip, timeout }, async (t) => {
-  const { box } = await hall(t);
-  const { page, picture, accessible } = await openWindow(t, await openBrowser(t), { size: "phone" });
-  await page.goto(box.ready.http);
-  await page.getByRole("heading", { name: "Connexion" }).waitFor();
-  await picture("sign-in");
-  await accessible();
-  await page.getByLabel("Identifiant").fill("amelie");
-  await page.getByLabel("Mot de passe", { exact: true }).fill("wrong");
-  await page.getByRole("button", { name: "Se connecter" }).click();
-  assert.match((await page.getByRole("alert").textContent()) ?? "", /Identifiant ou mot de passe incorrect/);
 });

@@ -10,6 +10,7 @@ import { testDocument } from "../../daemon/printing/printers/calibration.ts";
 import { type CupsServer, type QueueToMake, savedQueues, startPrintServer, withoutPrints } from "../fakes/cups-server.ts";
 import { noCupsd } from "../fakes/cupsd.ts";
 import { boxProgram } from "../runner/joined-box.ts";
+import { isSweep } from "../runner/sweeps.ts";
 import { type TestBox, hallConfig, until } from "./box-process.ts";
 import { hall, heldJobs, ownHall, person, pricedJobs, printed } from "./hall.ts";
 
@@ -179,24 +180,29 @@ async function quoinRefused(box: TestBox, server: CupsServer, ...args: readonly 
   return json.queues;
 }
 
+/** Enough queues for a command to be still at work after its first two. */
+const many = isSweep ? 40 : 16;
+const classrooms = (printer: string): readonly QueueToMake[] =>
+  Array.from({ length: many }, (_, i) => ({ name: `salle-${i + 1}`, device: `${printer}/${i + 1}` }));
+const firstQueues = (box: TestBox): Promise<true> =>
+  until("the first queues", async () => (await box.client.call("GET /api/v1/queues", {})).queues.length > 2 || undefined);
+
 test("stopped half-way, the command is run again, or everything is given back", { skip }, async (t) => {
-  const { box, server, quoin } = await site(t, (printer) =>
-    Array.from({ length: 40 }, (_, i) => ({ name: `salle-${i + 1}`, device: `${printer}/${i + 1}` })),
-  );
+  const { box, server, quoin } = await site(t, classrooms);
   const before = await savedQueues(server);
   const places = ["--cups", server.at("etc"), "--socket", server.at("socket"), "--data", box.data];
   const stopped = async (): Promise<void> => {
     const child = spawn(process.execPath, [boxProgram(), "print-server", "redirect", "--all", ...places], { stdio: "ignore" });
-    await until("the first queues", async () => ((await box.client.call("GET /api/v1/queues", {})).queues.length > 5 ? true : undefined));
+    await firstQueues(box);
     child.kill("SIGKILL");
     await once(child, "exit");
   };
   await stopped();
-  assert.equal((await quoin("undo", "--all")).length, 40);
+  assert.equal((await quoin("undo", "--all")).length, many);
   assert.equal(await savedQueues(server), before);
   await stopped();
   const again = await quoin("redirect", "--all");
-  assert.deepEqual([again.length, again.filter(({ to }) => to === undefined)], [40, []]);
+  assert.deepEqual([again.length, again.filter(({ to }) => to === undefined)], [many, []]);
   await quoin("undo", "--all");
   assert.equal(await savedQueues(server), before);
   assert.deepEqual((await heldJobs(box)).length, 0);
@@ -236,14 +242,12 @@ test("without its driver a queue sends documents that the box reads, and gets th
 });
 
 test("CUPS stops half-way: a sentence for each queue, and all go back once it runs again", { skip }, async (t) => {
-  const { box, server, quoin } = await site(t, (printer) =>
-    Array.from({ length: 40 }, (_, i) => ({ name: `salle-${i + 1}`, device: `${printer}/${i + 1}` })),
-  );
+  const { box, server, quoin } = await site(t, classrooms);
   const before = await savedQueues(server);
   const places = ["--cups", server.at("etc"), "--socket", server.at("socket"), "--data", box.data];
   const { quoinHere } = await import("../daemon/cli/quoin.ts");
   const running = quoinHere(["print-server", "redirect", "--all", ...places]);
-  await until("the first queues", async () => ((await box.client.call("GET /api/v1/queues", {})).queues.length > 5 ? true : undefined));
+  await firstQueues(box);
   await server.kill();
   const { stdout, stderr } = await running;
   assert.match(stdout, /CUPS stopped answering\. Start it, then run this again/, stderr);

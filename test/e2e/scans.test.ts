@@ -151,16 +151,16 @@ test("a scan is started at the screen, set up in the console, and found on its o
 
   assert.equal((await box.client.call("GET /api/v1/scanning", {})).scanners[0]?.ifax, true);
   await box.quoin("price", "set", "default", "--copier", "scan=0.01");
-  const screens = [
-    await screenAt(t, box, { size: { width: 1280, height: 800 } }),
-    await screenAt(t, box, { size: { width: 390, height: 844 } }),
-  ];
-  const [screen] = screens as [(typeof screens)[number]];
+  const screen = await screenAt(t, box, { size: { width: 390, height: 844 } });
   await screen.card();
-  for (const [i, each] of screens.entries()) {
-    await each.press(say("fr", "kiosk.scan"));
-    await each.page.getByRole("heading", { name: say("fr", "kiosk.scan.title") }).waitFor();
-    await each.picture(`scan-${i === 0 ? 1280 : 390}`);
+  await screen.press(say("fr", "kiosk.scan"));
+  for (const size of [
+    { width: 390, height: 844 },
+    { width: 1280, height: 800 },
+  ]) {
+    await screen.resize(size);
+    await screen.page.getByRole("heading", { name: say("fr", "kiosk.scan.title") }).waitFor();
+    await screen.picture(`scan-${size.width}`);
   }
   const panel = screen.page.getByRole("dialog");
   const scan = async (sheets: number): Promise<void> => {

@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { promisify } from "node:util";
 import { say } from "../../daemon/words/index.ts";
+import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
 import { newDirectory, removeDirectory, startBoxProcess } from "./box-process.ts";
 import { openBrowser, openWindow, browserTestMs as timeout } from "./browser.ts";
@@ -43,7 +44,10 @@ test("the browser warns, the page helps, the authority is installed, and the por
   const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole("link", { name: "Fichier PEM" }).click()]);
   const ca = join(home, "quoin.pem");
   await file.saveAs(ca);
-  for (const language of ["en", "fr"] as const) {
+  await page.getByRole("button", { name: "Windows" }).click();
+  await page.getByRole("link", { name: /CRT/ }).waitFor();
+  await accessible();
+  for (const language of isSweep ? (["en", "fr"] as const) : []) {
     const dark = await openWindow(t, stranger, { language, scheme: "dark" });
     await dark.page.goto(`${box.ready.http}/trust`);
     await dark.page.getByRole("button", { name: "Windows" }).click();
