@@ -5,7 +5,7 @@ import type { TestBox } from "./box-process.ts";
 import { type Ending, type Look, openBrowser, openWindow, password, signInDirectly, type Window } from "./browser.ts";
 import { type Hall, sharedHall } from "./hall.ts";
 // biome-ignore lint/correctness/useImportExtensions: what runs in a page is JavaScript, its types beside it
-import { goTo, isSettled } from "./in-page.mjs";
+import { goTo } from "./in-page.mjs";
 
 export { password };
 
@@ -51,9 +51,6 @@ interface SentFile {
 /** Files chosen as a person chooses them, without one on the disk. */
 export async function choose(page: Window["page"], ...files: readonly SentFile[]): Promise<void> {
   const button = page.getByRole("button", { name: say("fr", "portal.send.title") });
-  // The button of a list that is still loading is replaced once the list is known to be empty, and files given to the old one go nowhere.
-  await button.waitFor();
-  await page.waitForFunction(isSettled);
   const [chooser] = await Promise.all([page.waitForEvent("filechooser"), button.click()]);
   await chooser.setFiles([...files]);
 }

@@ -2,9 +2,10 @@
 // sentence.
 import { test } from "node:test";
 import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { say } from "../../daemon/words/index.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
-import { hallConfig, until } from "./box-process.ts";
+import { hallConfig, printJob, until } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
 import { hall, pricedJobs } from "./hall.ts";
 // biome-ignore lint/correctness/useImportExtensions: what runs in a page is JavaScript, its types beside it
@@ -20,8 +21,16 @@ const png = Buffer.from("iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR
 test("several at once, a PNG among them: each waits with its pages and price, and is printed from there", { skip, timeout }, async (t) => {
   const { box } = await hall(t);
   const { page, picture, accessible } = await amelieAt(t, box, { size: "phone", scheme: "dark" });
-  await choose(page, pdf("Exposé.pdf"), { name: "photo.png", mimeType: "image/png", buffer: png });
-  await pricedJobs(box, 2);
+  await page.getByText(say("fr", "portal.to-print.none")).waitFor();
+  const [chooser] = await Promise.all([
+    page.waitForEvent("filechooser"),
+    page.getByRole("button", { name: say("fr", "portal.send.title") }).click(),
+  ]);
+  // A job arrives while she chooses, and takes the place of the button that she pressed.
+  await printJob(box.ready.ipp, testDocument("Notes"), "amelie", "Notes");
+  await page.getByRole("article", { name: "Notes" }).waitFor();
+  await chooser.setFiles([pdf("Exposé.pdf"), { name: "photo.png", mimeType: "image/png", buffer: png }]);
+  await pricedJobs(box, 3);
   await page
     .getByRole("article", { name: "Exposé.pdf" })
     .getByRole("button", { name: /Imprimer 3 pages à hall · 0,30/ })
@@ -30,7 +39,7 @@ test("several at once, a PNG among them: each waits with its pages and price, an
     .getByRole("article", { name: "photo.png" })
     .getByRole("button", { name: /Imprimer 1 page à hall · 0,05/ })
     .waitFor();
-  await page.waitForFunction(hasFirstPages, 2);
+  await page.waitForFunction(hasFirstPages, 3);
   await picture("portal-sent");
   await accessible();
   await page

@@ -1,7 +1,8 @@
 // The "+" of the portal: files chosen here are on their way at once.
-import { Button, FileButton } from "@mantine/core";
+import { Button } from "@mantine/core";
 import { IconPlus } from "@tabler/icons-react";
 import { useQueryClient } from "@tanstack/react-query";
+import { type ChangeEvent, type ReactNode, useRef } from "react";
 import type { MeView } from "../../daemon/api/contract/people.ts";
 import { useWords } from "../shared/words.tsx";
 import { add } from "./sending.ts";
@@ -26,24 +27,39 @@ const endings: Readonly<Record<string, string>> = {
 /** Returns the `accept` attribute of a file field for the formats that the box takes. */
 export const accepted = (formats: readonly string[] = []): string => [always, ...formats.flatMap((format) => endings[format] ?? [])].join();
 
-/** Button that chooses files and uploads them. `size`: large where the page has nothing else. */
-export function SendButton({ me, size = "md" }: { readonly me: MeView | undefined; readonly size?: "md" | "lg" }) {
-  const { say } = useWords();
+export interface FileChoice {
+  /** Has to stay on the page while a person chooses, also when the button that opened it goes: the files come to this element. */
+  readonly field: ReactNode;
+  open(): void;
+}
+
+/** Lets a person choose files, and uploads them. */
+export function useFileChoice(me: MeView | undefined): FileChoice {
   const client = useQueryClient();
+  const input = useRef<HTMLInputElement>(null);
+  const send = ({ currentTarget }: ChangeEvent<HTMLInputElement>): void => {
+    add([...(currentTarget.files ?? [])], me?.documentBytes, client);
+    currentTarget.value = ""; // the same file may be chosen again
+  };
+  return {
+    field: <input ref={input} type="file" multiple hidden accept={accepted(me?.documentFormats)} onChange={send} />,
+    open: () => input.current?.click(),
+  };
+}
+
+/** `size`: large where the page has nothing else. */
+export function SendButton({ choice, size = "md" }: { readonly choice: FileChoice; readonly size?: "md" | "lg" }) {
+  const { say } = useWords();
   return (
-    <FileButton onChange={(files) => add(files, me?.documentBytes, client)} accept={accepted(me?.documentFormats)} multiple>
-      {(props) => (
-        <Button
-          {...props}
-          size={size}
-          px="sm"
-          flex="none"
-          variant={size === "lg" ? "filled" : "light"}
-          leftSection={<IconPlus size={20} aria-hidden />}
-        >
-          {say("portal.send.title")}
-        </Button>
-      )}
-    </FileButton>
+    <Button
+      onClick={choice.open}
+      size={size}
+      px="sm"
+      flex="none"
+      variant={size === "lg" ? "filled" : "light"}
+      leftSection={<IconPlus size={20} aria-hidden />}
+    >
+      {say("portal.send.title")}
+    </Button>
   );
 }

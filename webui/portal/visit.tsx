@@ -13,7 +13,7 @@ import { Lost, Opening, ProblemNotice } from "../shared/states.tsx";
 import { useWords, useZone } from "../shared/words.tsx";
 import { FirstPage } from "./first-page.tsx";
 import { PrinterChoice, useChosenPrinter } from "./printer-choice.tsx";
-import { SendButton } from "./send-button.tsx";
+import { SendButton, useFileChoice } from "./send-button.tsx";
 import { Sendings } from "./sendings.tsx";
 import { VisitPayment } from "./visit-payment.tsx";
 import { VisitRest } from "./visit-rest.tsx";
@@ -32,6 +32,7 @@ function Documents() {
   const { say } = useWords();
   const { data: me } = useQuery({ queryKey: ["me"], queryFn: () => ask("GET /api/v1/me") });
   const { data, error, refetch } = useQuery({ queryKey: ["me", "jobs"], queryFn: () => ask("GET /api/v1/me/jobs") });
+  const choice = useFileChoice(me);
   if (error && !data) return <Lost again={() => void refetch()} />;
   const waiting = data?.jobs.filter(({ held }) => held) ?? [];
   return (
@@ -49,7 +50,8 @@ function Documents() {
           <Document key={job.id} job={job} />
         ))}
         <Group>
-          <SendButton me={me} />
+          <SendButton choice={choice} />
+          {choice.field}
         </Group>
         {waiting.length > 0 && <PrinterChoice jobs={waiting} />}
         {waiting.length > 0 && <Due jobs={waiting} />}

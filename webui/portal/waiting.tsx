@@ -10,7 +10,7 @@ import { useWords } from "../shared/words.tsx";
 import { FromHere } from "./from-here.tsx";
 import { PrinterChoice } from "./printer-choice.tsx";
 import { Removable, useRemove } from "./removable.tsx";
-import { SendButton } from "./send-button.tsx";
+import { type FileChoice, SendButton, useFileChoice } from "./send-button.tsx";
 import { add, useSendings } from "./sending.ts";
 import { Together } from "./together.tsx";
 import classes from "./waiting.module.css";
@@ -26,6 +26,7 @@ export function Waiting({ me }: { readonly me: MeView | undefined }) {
   const { say } = useWords();
   const { data, error, refetch } = useQuery({ queryKey: ["me", "jobs"], queryFn: () => ask("GET /api/v1/me/jobs") });
   const dropped = useDrop(me);
+  const choice = useFileChoice(me);
   const sendings = useSendings();
   const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set());
   const removing = useRemove();
@@ -47,12 +48,13 @@ export function Waiting({ me }: { readonly me: MeView | undefined }) {
         <Title order={1} size="h3">
           {say("portal.to-print")}
         </Title>
-        {data?.jobs.length !== 0 && <SendButton me={me} />}
+        {data?.jobs.length !== 0 && <SendButton choice={choice} />}
       </Group>
+      {choice.field}
       {(sendings.refused > 0 || sendings.all.some(({ state }) => state.is !== "done")) && <Sendings />}
       {!data && <Skeleton h={118} />}
       {data && <PrinterChoice jobs={data.jobs} />}
-      {data?.jobs.length === 0 && <Nothing me={me} />}
+      {data?.jobs.length === 0 && <Nothing me={me} choice={choice} />}
       {choosable.length > 1 && all.length > 0 && (
         <Checkbox
           label={say("portal.together.all", { n: all.length })}
@@ -92,7 +94,7 @@ export function Waiting({ me }: { readonly me: MeView | undefined }) {
 }
 
 /** One sentence and one button, with what the box takes. */
-function Nothing({ me }: { readonly me: MeView | undefined }) {
+function Nothing({ me, choice }: { readonly me: MeView | undefined; readonly choice: FileChoice }) {
   const { say } = useWords();
   const formats = me?.documentFormats ?? [];
   const taken = formats.includes("application/msword") ? "office" : formats.includes("text/plain") ? "text" : "pdf";
@@ -100,7 +102,7 @@ function Nothing({ me }: { readonly me: MeView | undefined }) {
     <Card bg="var(--quoin-card)" p="xl" withBorder>
       <Stack gap="sm" align="center" ta="center">
         <Text fw={600}>{say("portal.to-print.none")}</Text>
-        <SendButton me={me} size="lg" />
+        <SendButton choice={choice} size="lg" />
         <Text size="sm" c="dimmed">
           {say(`portal.to-print.taken.${taken}`)}
         </Text>
