@@ -1,5 +1,6 @@
 // Limits for the weight of pages: a phone in a corridor has to fetch and read their script.
-import { glob, readFile } from "node:fs/promises";
+import { globSync } from "node:fs";
+import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Weight } from "../../webui/weights.ts";
 
@@ -7,7 +8,7 @@ import type { Weight } from "../../webui/weights.ts";
 export const budgets: Readonly<Record<string, number>> = { portal: 150, kiosk: 150, admin: 300 };
 
 export async function weightsOf(root: string): Promise<readonly Weight[]> {
-  const files = await Array.fromAsync(glob("webui/dist/.weight-*.json", { cwd: root }));
+  const files = globSync("webui/dist/.weight-*.json", { cwd: root });
   return Promise.all(files.map(async (file) => JSON.parse(await readFile(join(root, file), "utf8")) as Weight));
 }
 

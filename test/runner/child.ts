@@ -24,7 +24,7 @@ export interface RunOptions {
   readonly show?: (chunk: Buffer) => void;
 }
 
-export interface Running {
+export interface StartedProcess {
   readonly child: ChildProcess;
   /** Sets the time limit anew, from now on. */
   allow(ms: number): void;
@@ -38,7 +38,7 @@ export const run = (program: string, args: readonly string[], options: RunOption
   start(program, args, options).ended;
 
 /** `messages`: the program is Node, and gets a channel for them. */
-export function start(program: string, args: readonly string[], options: RunOptions & { readonly messages?: boolean }): Running {
+export function start(program: string, args: readonly string[], options: RunOptions & { readonly messages?: boolean }): StartedProcess {
   const { cwd, timeoutMs = stepTimeoutMs, env = {}, show, messages = false } = options;
   const stdio: StdioOptions = messages ? ["ignore", "pipe", "pipe", "ipc"] : ["ignore", "pipe", "pipe"];
   const child = spawn(program, args, { cwd, detached: true, env: { ...environment, ...env }, stdio });

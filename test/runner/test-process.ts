@@ -1,6 +1,6 @@
 // A process that runs one test file after the other: it reads the daemon's modules once, and its compiled code gets faster with each file.
 import { join } from "node:path";
-import { type ProcessEnd, type Running, start } from "./child.ts";
+import { type ProcessEnd, type StartedProcess, start } from "./child.ts";
 import type { TestRecord } from "./record.ts";
 
 export interface FileRun {
@@ -20,7 +20,7 @@ const endMs = 60_000;
 export const roomyHeap = ["--min-semi-space-size=32", "--max-semi-space-size=32", "--initial-old-space-size=400"] as const;
 
 export class TestProcess {
-  readonly #running: Running;
+  readonly #running: StartedProcess;
   #hasEnded = false;
 
   constructor(root: string, env: Readonly<Record<string, string>>) {
