@@ -54,10 +54,24 @@ test("backed up, topped up by mistake, restored: the old credit, and everybody s
   await page.getByLabel("Mot de passe", { exact: true }).waitFor();
   await picture("admin-restore-signed-out");
   await page.getByLabel("Mot de passe", { exact: true }).fill(password);
+  // The page goes on asking who is signed in, and an answer from before the sign-in arrives just after it.
+  const [answered, signedIn] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+  await page.route("**/api/v1/session", async (route) => {
+    const response = await route.fetch();
+    if (route.request().method() === "GET") {
+      answered.resolve();
+      await signedIn.promise;
+    }
+    await route.fulfill({ response });
+    signedIn.resolve();
+  });
+  await answered.promise;
   await page.getByRole("button", { name: "Se connecter" }).click();
   await page.getByText("La sauvegarde est restaurée.").waitFor();
+  await page.unrouteAll({ behavior: "wait" });
   await picture("admin-restore-done", true);
   await accessible();
+  assert.ok(await page.getByText("La sauvegarde est restaurée.").isVisible(), "she is still signed in");
 });
 
 test("a wrong file, one cut off, one of a box nobody ran: a sentence each, also on a phone at night", { skip, timeout }, async (t) => {

@@ -53,7 +53,7 @@ export function SignedIn({ why, start: Start, children }: SignedInProps) {
   const here = data ?? before;
   const enter = (session: SessionView): void => {
     keepWord(session.csrf);
-    become(client, session, session.login === here?.login);
+    void become(client, session, session.login === here?.login);
   };
   if (!here) return Start ? <Start entered={enter} /> : <SignIn entered={enter} why={why} />;
   if (Start && !data) return <Start entered={enter} />;
@@ -118,7 +118,9 @@ export function useSession(): SessionView {
 }
 
 /** Nothing one person saw is left for the next; who comes back to their own page finds what is new. */
-function become(client: QueryClient, session: SessionView, isSame: boolean): void {
+async function become(client: QueryClient, session: SessionView, isSame: boolean): Promise<void> {
+  // A question from before the sign-in may still be on its way, and its answer would sign the user out again.
+  await client.cancelQueries({ queryKey: sessionKey, exact: true });
   if (isSame) void client.invalidateQueries(others);
   else client.removeQueries(others);
   client.setQueryData(sessionKey, session);
