@@ -60,7 +60,6 @@ const linked = async (page: Page, below: string): Promise<string[]> =>
   (await page.evaluate(linkedPaths)).filter((path) => path.startsWith(below) && !/\/accounts\/(?!mallory)/.test(path));
 
 async function looksGood({ page, accessible, picture }: Window, language: "fr" | "en", name: string): Promise<void> {
-  // Each page's own test looks at it in light colours.
   for (const scheme of isSweep ? (["light", "dark"] as const) : []) {
     await page.emulateMedia({ colorScheme: scheme });
     await page.waitForFunction(isStillIn, scheme);

@@ -138,6 +138,7 @@ for (const kind of isSweep ? (["tmpfs", "ext4"] as const) : (["tmpfs"] as const)
       return code === 0 ? true : undefined;
     });
     if (later) money += 10_000;
+    await until("the job in the list", async () => (await held(box)).includes("After") || undefined);
     assert.deepEqual(await held(box), acknowledged.toSorted());
 
     await box.kill();

@@ -80,7 +80,8 @@ test("one goes on alone, the lost follow it, another decides, one leaves and tak
   await becomes(boxes, 1, "observer", 1);
   await done(boxes, 0, "cluster", "promote", "box2");
   await becomes(boxes, 1, "voter", 2);
-  await done(boxes, 1, "cluster", "demote", "box1");
+  // A box votes a moment before the ledger says so, and until then the other one is needed.
+  await until(async () => (await ask(boxes, 1, "cluster", "demote", "box1")).code === 0, "the first box need not vote any more");
   await becomes(boxes, 0, "observer", 1);
   await becomes(boxes, 1, "voter", 1); // the ledger knows it, too
   assert.match((await ask(boxes, 0, "cluster", "token")).text, /on a main box/, "it lets nobody in");

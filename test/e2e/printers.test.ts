@@ -25,7 +25,7 @@ test("a printer that stops taking bytes, never seen to count: after two minutes 
   await pricedJobs(box, 1);
   await release(box);
   await says(box, /Sending to the printer|Printing/);
-  await clock.forward(box, 15);
+  // The clock does not jump here: the kernel still takes bytes for a while, and a print that moves on ends a deserted visit.
   const stopped = await says(box, /The printer has stopped: it stopped accepting the document/);
   assert.doesNotMatch(stopped, /stop and get a refund/);
   await clock.forward(box, 125);

@@ -9,11 +9,16 @@ import { pagesAreBuilt } from "../../../daemon/api/pages.ts";
 import type { UserId } from "../../../daemon/domain/ids.ts";
 import { fakeBox } from "../../fakes/api-box.ts";
 
+const by = { kind: "operator", name: "test" } as const;
+
 test("each address answers its face; what they are made of is compressed and kept", {
   skip: pagesAreBuilt() ? false : "needs npm run build",
 }, async (t) => {
   const data = await mkdtemp(join(tmpdir(), "quoin-api-"));
-  const api = await startApi(fakeBox().deps, { data, http: { host: "127.0.0.1", port: 0 } });
+  const { deps, world } = fakeBox();
+  // A box without users leads every address to the console.
+  world.must({ name: "add-user", by, user: "u-ann" as UserId, login: "ann", displayName: "Ann", limited: true });
+  const api = await startApi(deps, { data, http: { host: "127.0.0.1", port: 0 } });
   t.after(async () => {
     await api.stop();
     await rm(data, { recursive: true, force: true });
@@ -31,7 +36,7 @@ test("each address answers its face; what they are made of is compressed and kep
     assert.doesNotMatch(page, /<script(?![^>]*src=)/, "no script stands in a page");
     for (const [, asset = ""] of page.matchAll(/(?:src|href)="(\/pages\/[^"]+)"/g)) seen.add(asset);
   }
-  assert.ok(seen.size > 5);
+  assert.equal([...seen].filter((asset) => asset.endsWith(".js")).length, 4, "one script for each face, and one for the manual");
   for (const asset of seen) assert.equal((await get(asset)).status, 200, asset);
   const script = [...seen].find((asset) => asset.endsWith(".js")) ?? "";
   const zipped = await get(script, { "accept-encoding": "gzip" });
@@ -78,7 +83,6 @@ test("a box that nobody runs yet leads every address to its first steps, until s
     addresses.map(() => "/admin"),
   );
   assert.deepEqual([await ledTo("/admin"), await ledTo("/trust")], [200, 200]);
-  const by = { kind: "operator", name: "test" } as const;
   world.must({ name: "add-user", by, user: "u-ann" as UserId, login: "ann", displayName: "Ann", limited: true });
   assert.deepEqual([await ledTo("/"), await ledTo("/anything")], [200, 404]);
 });
