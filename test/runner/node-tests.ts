@@ -66,7 +66,7 @@ export async function runTests(root: string, files: readonly string[], options: 
       if (failures.length > 0) {
         const { output } = await tests.end();
         // An error that no test owns may be a late one of the file before.
-        return isComplete ? [] : announced(begun.slice(-2), ran.end.output + output);
+        return isComplete ? [] : announced(begun.slice(-2), [...failures, ran.end.output + output].join("\n"));
       }
       if (begun.length === filesTogether) break;
     }

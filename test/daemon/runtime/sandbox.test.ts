@@ -11,7 +11,6 @@ import {
   confine,
   describeSandbox,
   findProgram,
-  findSandbox,
   hasScratch,
   killGroup,
   type Limits,
@@ -19,10 +18,11 @@ import {
   scratchFolder,
   startConfined,
 } from "../../../daemon/runtime/sandbox.ts";
+import { machineSandbox } from "../../setup/sandbox.ts";
 
 const limits: Limits = { addressBytes: 200_000_000, cpuSeconds: 1, fileBytes: 1_000, openFiles: 32 };
 
-const found = await findSandbox();
+const found = await machineSandbox();
 const { bubblewrap, ...plain } = found;
 
 /** With the files hidden, where this machine can, and without. */

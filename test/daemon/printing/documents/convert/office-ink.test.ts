@@ -6,13 +6,13 @@ import { after, test } from "node:test";
 import type { officeFormats } from "../../../../../daemon/domain/document.ts";
 import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspection.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
-import { findSandbox } from "../../../../../daemon/runtime/sandbox.ts";
 import { blocks, colourOf } from "../../../../fixtures/blocks.ts";
 import { flatSlide, flatTable } from "../../../../fixtures/office-bytes.ts";
 import { isSweep } from "../../../../runner/sweeps.ts";
 import { needs, toolPath } from "../../../../setup/tools.ts";
 import { quietLog } from "../inspect/looking.ts";
 import { assertBlocks, run } from "./printed.ts";
+import { machineSandbox } from "../../../../setup/sandbox.ts";
 
 const inspection = createInspection({ clock: systemClock, log: quietLog });
 after(() => inspection.close());
@@ -40,7 +40,7 @@ const kinds: Readonly<Record<OfficeFormat, Readonly<Record<string, Source>>>> = 
   "application/vnd.openxmlformats-officedocument.wordprocessingml.document": { docx: "fodt" },
 };
 
-const skip = needs("soffice", "pdftoppm") || ((await findSandbox()).bubblewrap ? false : "needs a machine where bubblewrap works");
+const skip = needs("soffice", "pdftoppm") || ((await machineSandbox()).bubblewrap ? false : "needs a machine where bubblewrap works");
 
 /** LibreOffice sets up its profile at its first start, and has it at the others. */
 const folder = await mkdtemp(join(tmpdir(), "quoin-office-"));

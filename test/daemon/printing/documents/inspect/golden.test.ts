@@ -5,11 +5,12 @@ import { after, before, describe, test } from "node:test";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import { createInspection, type Inspection } from "../../../../../daemon/printing/documents/inspect/inspection.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
-import { findProgram, findSandbox, scratchFolder } from "../../../../../daemon/runtime/sandbox.ts";
+import { findProgram, scratchFolder } from "../../../../../daemon/runtime/sandbox.ts";
 import { fixture, fixtureNames } from "../../../../fixtures/make.ts";
 import { needs } from "../../../../setup/tools.ts";
 import { inspectFixture, quietLog } from "./looking.ts";
 import { isSweep } from "../../../../runner/sweeps.ts";
+import { machineSandbox } from "../../../../setup/sandbox.ts";
 
 /** A bomb is given up after this; an honest document has a minute. */
 const bombTimeoutMs = 4_000;
@@ -33,7 +34,7 @@ const pdfBombs = names.filter((name) => name.endsWith("bomb.pdf"));
 /** A program without end takes two time limits. The one that also writes pages stands for the one that only loops. */
 const psBombs = names.filter((name) => name.endsWith("bomb.ps") && (isSweep || name !== "loop-bomb.ps"));
 /** By the ending of a file: the program that makes a PDF of it. */
-const office = needs("soffice") || ((await findSandbox()).bubblewrap ? false : "needs a machine where bubblewrap works");
+const office = needs("soffice") || ((await machineSandbox()).bubblewrap ? false : "needs a machine where bubblewrap works");
 const makers: Readonly<Record<string, string | false>> = {
   ".doc": office,
   ".rtf": office,

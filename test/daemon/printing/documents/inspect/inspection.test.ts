@@ -10,6 +10,7 @@ import { isFault } from "../../../../../daemon/runtime/faults.ts";
 import { findProgram, findSandbox } from "../../../../../daemon/runtime/sandbox.ts";
 import { fixture } from "../../../../fixtures/make.ts";
 import { eventually, familyOf, inspectFixture, isRunning, openFilesOf, quietLog } from "./looking.ts";
+import { machineSandbox } from "../../../../setup/sandbox.ts";
 
 const open: Inspection[] = [];
 
@@ -29,7 +30,7 @@ const narrow = createInspection({ clock: systemClock, log: quietLog, settings: {
 after(() => Promise.all([single.close(), narrow.close()]));
 
 const hasPoppler = (await findProgram("pdftoppm")) !== undefined;
-const hasSetpriv = (await findSandbox()).setpriv !== undefined;
+const hasSetpriv = (await machineSandbox()).setpriv !== undefined;
 
 /** Sends half of a document and then waits for ever. */
 async function* stalled(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
