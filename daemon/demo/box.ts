@@ -99,16 +99,30 @@ export class DemoBox {
 
   /** Calls the API as an operator, by the box's token; or with a cookie, as a screen. */
   async ask(method: string, path: string, body: object, cookie?: string): Promise<{ json: unknown; cookie: string }> {
-    const token = (await readFile(join(this.data, "secrets/api-token"), "utf8")).trim();
-    const caller = cookie === undefined ? { authorization: `Bearer ${token}` } : { cookie, "quoin-csrf": "kiosk" };
+    const caller = cookie === undefined ? await this.#operator() : { cookie, "quoin-csrf": "kiosk" };
     const headers = { "content-type": "application/json", ...caller };
-    const answer = await fetch(new URL(path, this.ready.http), { method, headers, body: JSON.stringify(body) });
-    if (!answer.ok) throw new Error(`${path} was answered ${answer.status}: ${await answer.text()}`);
+    const answer = await this.#request(path, { method, headers, body: JSON.stringify(body) });
     return { json: await answer.json(), cookie: answer.headers.get("set-cookie")?.split(";")[0] ?? "" };
   }
 
+  /** Reads through the API: a command for each look would take half a second. */
+  async #read(path: string): Promise<string> {
+    return (await this.#request(path, { headers: await this.#operator() })).text();
+  }
+
+  async #operator(): Promise<{ authorization: string }> {
+    const token = await readFile(join(this.data, "secrets/api-token"), "utf8");
+    return { authorization: `Bearer ${token.trim()}` };
+  }
+
+  async #request(path: string, request: RequestInit): Promise<Response> {
+    const answer = await fetch(new URL(path, this.ready.http), request);
+    if (!answer.ok) throw new Error(`${path} was answered ${answer.status}: ${await answer.text()}`);
+    return answer;
+  }
+
   async rows(): Promise<Row[]> {
-    return (await this.#quietly("ledger", "dump"))
+    return (await this.#read("/api/v1/ledger/rows"))
       .split("\n")
       .filter((line) => line !== "")
       .map((line) => JSON.parse(line) as Row);
@@ -119,13 +133,13 @@ export class DemoBox {
   }
 
   async credit(login: string): Promise<number> {
-    return (JSON.parse(await this.#quietly("user", "show", login)) as { balance: number }).balance;
+    return (JSON.parse(await this.#read(`/api/v1/users/${login}`)) as { balance: number }).balance;
   }
 
   /** Waits until so many held jobs have their price. */
   async priced(count: number): Promise<void> {
     await this.until("the price of what waits", async () => {
-      const { jobs } = JSON.parse(await this.#quietly("job", "list", "--held")) as { jobs: { price?: number }[] };
+      const { jobs } = JSON.parse(await this.#read("/api/v1/jobs?held=true")) as { jobs: { price?: number }[] };
       return jobs.filter((job) => job.price !== undefined).length >= count || undefined;
     });
   }
