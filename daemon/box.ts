@@ -26,6 +26,7 @@ import { forwardLog } from "./network/log-forwarding.ts";
 import { type RestartState, nextLife } from "./restart-state.ts";
 import { closeEndedUsers } from "./people/closing.ts";
 import { bookDueGrants } from "./people/due-grants.ts";
+import type { HashCost } from "./people/hashing.ts";
 import { openSecrets } from "./people/secrets.ts";
 import { DirectoryPasswords } from "./people/directory-passwords.ts";
 import { ProviderSignIn } from "./people/providers/provider-sign-in.ts";
@@ -66,6 +67,8 @@ import type { Secrecy } from "./state/view.ts";
 export interface BoxOptions extends Flags {
   readonly data: string;
   readonly config?: string;
+  /** Cheaper hashes of passwords for the boxes of tests. No flag, setting or variable leads here. */
+  readonly hashCost?: HashCost;
 }
 
 export interface Box {
@@ -175,7 +178,7 @@ async function build(options: BoxOptions, told: StartParts, log: Log, shutdown: 
   const next = nextLife(clock);
   const { engine, texts, secrecy, books, inUse, failed, diskFailed } = await openData(data, config, log, shutdown);
   const box = await identify({ data, store: engine.replica, books, currency: config.currency, money, newId, now: clock.now });
-  const secrets = await unlock(data, inUse, log);
+  const secrets = await unlock(options, inUse, log);
   const watched: WatchedClock = {};
   const { accounting, access, keeper, verifier } = await openLedger(engine, {
     ...{ data, texts, secrecy, books, box, config, log, shutdown, failed: diskFailed, watched },
@@ -321,8 +324,8 @@ async function openData(data: string, config: Config, log: Log, shutdown: Shutdo
   return { engine, texts, secrecy, books, inUse, failed, diskFailed: resolve };
 }
 
-async function unlock(data: string, inUse: boolean, log: Log): Promise<Awaited<ReturnType<typeof openSecrets>>> {
-  const secrets = await openSecrets({ directory: join(data, "secrets"), random, clock, inUse });
+async function unlock({ data, hashCost }: BoxOptions, inUse: boolean, log: Log): Promise<Awaited<ReturnType<typeof openSecrets>>> {
+  const secrets = await openSecrets({ directory: join(data, "secrets"), random, clock, inUse, hashCost });
   if (secrets.made && inUse) log.warn("the key of the spool is new: documents taken before cannot be opened", { data });
   return secrets;
 }

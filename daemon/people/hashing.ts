@@ -9,7 +9,7 @@ export interface Hasher {
   verify(text: string, hash: string | undefined): Promise<boolean>;
 }
 
-interface Cost {
+export interface HashCost {
   /** log2 of N. */
   readonly ln: number;
   readonly r: number;
@@ -20,9 +20,9 @@ interface Cost {
  * Cost of scrypt, 177 ms and 32 MiB on the box: a four-digit PIN lasts half an hour against an attacker with store, pepper and the box's
  * speed.
  */
-const cost: Cost = { ln: 15, r: 8, p: 3 };
+const usualCost: HashCost = { ln: 15, r: 8, p: 3 };
 /** A hash read from the store may ask for no more than this. */
-const mostCost: Cost = { ln: 17, r: 16, p: 4 };
+const mostCost: HashCost = { ln: 17, r: 16, p: 4 };
 const saltBytes = 16;
 const hashBytes = 32;
 
@@ -31,12 +31,19 @@ const mostAtOnce = 2;
 /** Limit of waiting hashes, six seconds' worth: later ones are refused at once. */
 const mostWaiting = 64;
 
-/** Hash for users without one. No text has it: it is all zeros. */
-const nobody = encoded(cost, Buffer.alloc(saltBytes), Buffer.alloc(hashBytes));
+interface HasherParts {
+  readonly pepper: KeyObject;
+  readonly random: Random;
+  readonly clock: Clock;
+  /** Cost of new hashes; a stored one names its own. */
+  readonly cost?: HashCost | undefined;
+}
 
-export function createHasher({ pepper, random, clock }: { pepper: KeyObject; random: Random; clock: Clock }): Hasher {
+export function createHasher({ pepper, random, clock, cost = usualCost }: HasherParts): Hasher {
+  // Hash for users without one. No text has it: it is all zeros.
+  const nobody = encoded(cost, Buffer.alloc(saltBytes), Buffer.alloc(hashBytes));
   const queue = createBoundedQueue({ name: "hashing", clock, mostRunning: mostAtOnce, mostWaiting, patienceMs: 0 });
-  const derive = (text: string, salt: Buffer, { ln, r, p }: Cost): Promise<Buffer> =>
+  const derive = (text: string, salt: Buffer, { ln, r, p }: HashCost): Promise<Buffer> =>
     queue.run(
       () =>
         new Promise((resolve, reject) => {
@@ -62,12 +69,12 @@ export function createHasher({ pepper, random, clock }: { pepper: KeyObject; ran
 }
 
 /** PHC string format, as other scrypt libraries write it; the pepper makes it ours. */
-function encoded({ ln, r, p }: Cost, salt: Buffer, hash: Buffer): string {
+function encoded({ ln, r, p }: HashCost, salt: Buffer, hash: Buffer): string {
   const text = (bytes: Buffer): string => bytes.toString("base64").replace(/=+$/, "");
   return `$scrypt$ln=${ln},r=${r},p=${p}$${text(salt)}$${text(hash)}`;
 }
 
-function decoded(text: string): { cost: Cost; salt: Buffer; hash: Buffer } | undefined {
+function decoded(text: string): { cost: HashCost; salt: Buffer; hash: Buffer } | undefined {
   const match = /^\$scrypt\$ln=(\d{1,2}),r=(\d{1,2}),p=(\d)\$([A-Za-z0-9+/]{22})\$([A-Za-z0-9+/]{43})$/.exec(text);
   if (!match) return undefined;
   const [ln, r, p] = [Number(match[1]), Number(match[2]), Number(match[3])];

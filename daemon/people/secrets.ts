@@ -9,7 +9,7 @@ import type { Clock } from "../runtime/clock.ts";
 import { Fault } from "../runtime/faults.ts";
 import type { Random } from "../runtime/random.ts";
 import { sealingUnder } from "../runtime/sealing.ts";
-import { createHasher } from "./hashing.ts";
+import { createHasher, type HashCost } from "./hashing.ts";
 
 export interface Secrets {
   /** 32 bytes: wraps the keys of spooled documents. */
@@ -72,13 +72,14 @@ export interface SecretsParts {
   readonly clock: Clock;
   /** The store holds people already: what their cards, codes and PINs were written with must be here. */
   readonly inUse?: boolean;
+  readonly hashCost?: HashCost | undefined;
 }
 
 /**
  * Throws Fault data-damaged when a key is not whole, or gone from a box in use: a new one in its place would silently make every card
  * unknown and every PIN wrong.
  */
-export async function openSecrets({ directory, random, clock, inUse = false }: SecretsParts): Promise<Secrets> {
+export async function openSecrets({ directory, random, clock, inUse = false, hashCost }: SecretsParts): Promise<Secrets> {
   await mkdir(directory, { recursive: true, mode: 0o700 });
   await chmod(directory, 0o700);
   const names = await readdir(directory);
@@ -97,7 +98,7 @@ export async function openSecrets({ directory, random, clock, inUse = false }: S
     await loadVersions(directory, "code", random),
     await load("pepper.key"),
   ];
-  const hasher = createHasher({ pepper: createSecretKey(pepper), random, clock });
+  const hasher = createHasher({ pepper: createSecretKey(pepper), random, clock, cost: hashCost });
   return {
     boxKey,
     made,

@@ -13,6 +13,8 @@ export interface HostedBox extends TestBox {
 }
 
 const loopback = { host: "127.0.0.1", port: 0 };
+/** A hash at the usual cost takes longer than the start of a box here. Boxes in processes of their own have that cost. */
+const hashCost = { ln: 10, r: 8, p: 1 };
 
 let host: Host | undefined;
 
@@ -22,7 +24,7 @@ export async function startHostedBox(settings: string = hallConfig): Promise<Hos
   await writeFile(config, settings);
   if (host === undefined || host.hasEnded) host = new Host();
   const { ask } = host;
-  const { ready } = await ask({ start: { data, config, http: loopback, ipp: loopback } });
+  const { ready } = await ask({ start: { data, config, http: loopback, ipp: loopback, hashCost } });
   if (ready === undefined) throw new Error("the box started without saying where");
   return { ...boxAt(data, ready), stop: async () => void (await ask({ stop: data })) };
 }
