@@ -1,7 +1,7 @@
 // Opens a screen bound to the terminal of a real box, and checks that its contents can be read, reached and pressed from one metre.
 import assert from "node:assert/strict";
 import type { TestContext } from "node:test";
-import type { Page } from "playwright-core";
+import type { Locator, Page } from "playwright-core";
 import { isSweep } from "../runner/sweeps.ts";
 import type { TestBox } from "./box-process.ts";
 import { type Look, openBrowser, openWindow } from "./browser.ts";
@@ -17,6 +17,8 @@ export interface Screen {
   /** Gives the open page another size, which costs a tenth of a second window. */
   resize(size: ScreenLook["size"]): Promise<void>;
   picture(name: string): Promise<void>;
+  /** Waits for a part of the page. A failure tells what the terminal and the page show instead. */
+  sees(part: Locator): Promise<void>;
   press(name: string | RegExp): Promise<void>;
   card(number?: string): Promise<unknown>;
 }
@@ -43,8 +45,13 @@ export async function screenAt(t: TestContext, box: TestBox, look: ScreenLook): 
     await isLegible(heading, name);
     await accessible("color-contrast-enhanced");
   };
+  const missing = (what: string) => async (cause: unknown) => {
+    const { state } = await box.client.call("GET /api/v1/terminals/{terminal}/screen", { params: { terminal: "hall" as never } });
+    throw new Error(`no ${what}: the terminal is in "${state}", and the page says ${await page.textContent("body")}`, { cause });
+  };
   return {
     page,
+    sees: (part) => part.waitFor().catch(missing(String(part))),
     shows,
     showsAgain: isSweep ? shows : isLegible,
     resize: async (size) => {
@@ -56,12 +63,7 @@ export async function screenAt(t: TestContext, box: TestBox, look: ScreenLook): 
       page
         .getByRole("button", { name: label })
         .click()
-        .catch(async (cause: unknown) => {
-          const { state } = await box.client.call("GET /api/v1/terminals/{terminal}/screen", { params: { terminal: "hall" as never } });
-          throw new Error(`no ${label} to press: the terminal is in "${state}", and the page says ${await page.textContent("body")}`, {
-            cause,
-          });
-        }),
+        .catch(missing(`${label} to press`)),
     card: (number = "C0FFEE") =>
       box.client.call("POST /api/v1/terminals/{terminal}/card", { params: { terminal: "hall" as never }, body: { number } }),
   };

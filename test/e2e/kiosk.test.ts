@@ -238,9 +238,9 @@ test("more than a page of documents, credit for a part of them, and a quiet visi
     [large, "1280"],
   ] as const;
   for (const [size, name] of isSweep ? all : all.slice(0, 1)) {
-    const { page, shows, showsAgain, press, card } = await screenAt(t, box, { size, scheme: size === small ? "light" : "dark" });
+    const { page, sees, shows, showsAgain, press, card } = await screenAt(t, box, { size, scheme: size === small ? "light" : "dark" });
     await card();
-    await page.getByText("0,30 €").nth(7).waitFor();
+    await sees(page.getByText("0,30 €").nth(7));
     await shows(/18 documents à imprimer · page 1 sur 3/, `many-${name}`);
     const first = page.getByRole("button", { name: /^Fiche de lecture \d+\.pdf/ }).first();
     const [tile, number] = [await first.boundingBox(), await first.getByText(/^\s*\d+\.pdf$/).boundingBox()];
