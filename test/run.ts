@@ -20,8 +20,8 @@ const seeds = { whole: 200, alone: 2000 };
 const unitFilesTogether = 80;
 const e2eFilesTogether = 40;
 /** Processes of tests at a time in a whole run: they wait for disks and timers, and boxes, browsers and printers for each other. */
-const unitConcurrency = 4;
-const e2eConcurrency = 5;
+const unitConcurrency = 2;
+const e2eConcurrency = 4;
 
 /** Characters of what a check found, told again at the very end. */
 const longestProblem = 2_000;
@@ -61,9 +61,8 @@ async function main([asked, ...filters]: readonly string[]): Promise<number> {
 async function all(): Promise<Step[]> {
   const endAt = start + wholeMs;
   const checked = await checkStep();
-  // The simulator takes what the others leave of the processors while they wait.
-  const simulated = seedsStep([], { endAt });
-  const done = [checked, await unitStep([], { endAt }), await e2eStep([], { endAt }), await simulated];
+  // Side by side: each takes what the others leave of the processors while they wait.
+  const done = [checked, ...(await Promise.all([unitStep, e2eStep, seedsStep].map((step) => step([], { endAt }))))];
   const again: Step[] = [];
   for (const step of done) again.push(systemClock.monotonic() < endAt ? await failedAgain(step, endAt) : step);
   return again;
