@@ -66,10 +66,16 @@ test("a coin becomes credit while its owner is signed in, is given back on deman
   assert.equal((await person(box)).balance, money(52_000), "20 cents cannot be given in coins of 50: they stay credit");
 
   await keys(box, "*");
-  await until("the slot to close", async () => (machine.insert(200) ? undefined : true));
+  // The acceptor takes coins until the box has told it: those are in the till, too.
+  let held = 2_000;
+  await until("the slot to close", async () => {
+    if (!machine.insert(200)) return true;
+    held += 20_000;
+    return undefined;
+  });
 
-  assert.equal((await tillNow(box))?.held.cash, 2_000);
-  const body = { cash: money(1_500), left: money(0) };
+  await until(`${held} in the till`, async () => (await tillNow(box))?.held.cash === held || undefined, 15_000);
+  const body = { cash: money(held - 500), left: money(0) };
   await box.client.call("POST /api/v1/tills/{till}/count", { params: { till }, once: "count-the-coins", body });
   const { lines } = await box.client.call("GET /api/v1/tills/{till}/lines", { params: { till } });
   const difference = lines.find(({ act }) => act === "difference");

@@ -18,6 +18,7 @@ import {
   scratchFolder,
   startConfined,
 } from "../../../daemon/runtime/sandbox.ts";
+import { scratchFiles } from "../../setup/scratch.ts";
 import { machineSandbox } from "../../setup/sandbox.ts";
 
 const limits: Limits = { addressBytes: 200_000_000, cpuSeconds: 1, fileBytes: 1_000, openFiles: 32 };
@@ -101,13 +102,13 @@ for (const [name, sandbox] of variants) {
   });
 
   test(`${name}: its files are in a folder of its own that ends with it, and is full one day`, { skip: !hasScratch(sandbox) }, async () => {
-    const before = readdirSync(scratchFolder);
+    const before = scratchFiles();
     const script = `ls -A ${scratchFolder}; cd ${scratchFolder}; for i in 1 2 3 4 5 6 7 8 9; do head -c 9000 /dev/zero > $i || exit 7; done`;
     const options = { limits: { ...limits, fileBytes: 10_000 }, stdio: ["ignore", "pipe", "ignore"] as const, scratchBytes: 40_960 };
     const child = startConfined(sandbox, "/bin/sh", ["-c", script], { ...options, stdio: [...options.stdio] });
     const [[code], out] = await Promise.all([once(child, "exit"), child.stdout ? text(child.stdout) : ""]);
     assert.deepEqual({ code, out }, { code: 7, out: "" });
-    assert.deepEqual(readdirSync(scratchFolder), before);
+    assert.deepEqual(scratchFiles(), before);
   });
 
   test(`${name}: /tmp takes a program's sockets, as LibreOffice needs, and nothing else takes a byte`, {

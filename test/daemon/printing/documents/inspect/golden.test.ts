@@ -1,13 +1,13 @@
 // Tests every generated document with each engine alone and both together: pages, colour, sizes, copies, sides, or the right refusal.
 import assert from "node:assert/strict";
-import { readdirSync } from "node:fs";
 import { after, before, describe, test } from "node:test";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import { createInspection, type Inspection } from "../../../../../daemon/printing/documents/inspect/inspection.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
-import { findProgram, scratchFolder } from "../../../../../daemon/runtime/sandbox.ts";
+import { findProgram } from "../../../../../daemon/runtime/sandbox.ts";
 import { fixture, fixtureNames } from "../../../../fixtures/make.ts";
 import { needs } from "../../../../setup/tools.ts";
+import { scratchFiles } from "../../../../setup/scratch.ts";
 import { inspectFixture, quietLog } from "./looking.ts";
 import { isSweep } from "../../../../runner/sweeps.ts";
 import { machineSandbox } from "../../../../setup/sandbox.ts";
@@ -104,14 +104,14 @@ for (const name of psBombs) {
     // The one that writes files ends at a full scratch folder. On a busy machine a short time limit would come first.
     const limit = name === "file-bomb.ps" ? {} : { timeoutMs: bombTimeoutMs };
     const inspection = createInspection({ clock: systemClock, log: quietLog, settings: { ...limit, inspectors: 1 } });
-    const before = readdirSync(scratchFolder);
+    const before = scratchFiles();
     try {
       const made = await fixture(name);
       const found = await inspectFixture(inspection, made);
       assert.ok(isRefusal(found), `${name} was taken`);
       assert.equal(found.refused, made.refused);
       assert.ok(!isRefusal(await inspectHonest(inspection, "onepage-a4.ps")), "the next document is looked at");
-      assert.deepEqual(readdirSync(scratchFolder), before);
+      assert.deepEqual(scratchFiles(), before);
     } finally {
       await inspection.close();
     }

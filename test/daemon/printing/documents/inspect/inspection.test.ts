@@ -9,6 +9,7 @@ import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { isFault } from "../../../../../daemon/runtime/faults.ts";
 import { findProgram, findSandbox } from "../../../../../daemon/runtime/sandbox.ts";
 import { fixture } from "../../../../fixtures/make.ts";
+import { scratchFiles } from "../../../../setup/scratch.ts";
 import { eventually, familyOf, inspectFixture, isRunning, openFilesOf, quietLog } from "./looking.ts";
 import { machineSandbox } from "../../../../setup/sandbox.ts";
 
@@ -107,7 +108,7 @@ test("poppler ends with the inspector that started it", { skip: !hasPoppler || !
 
 test("plain bytes have no name: a large document leaves nothing behind, even after kill −9", async () => {
   const inspection = inspectionWith({ inspectors: 1 });
-  const before = readdirSync("/dev/shm");
+  const before = scratchFiles();
   const bytes = new Uint8Array(40 * 1024 * 1024);
   const looking = inspection.inspect("application/pdf", () => stalled(bytes), bytes.length);
   for (let life = 0; life < 2; life++) {
@@ -118,12 +119,12 @@ test("plain bytes have no name: a large document leaves nothing behind, even aft
         .find((path) => path.startsWith("/dev/shm/")),
     );
     assert.match(file, /\(deleted\)$/);
-    assert.deepEqual(readdirSync("/dev/shm"), before);
+    assert.deepEqual(scratchFiles(), before);
     process.kill(inspector, "SIGKILL");
     await eventually(() => !inspection.inspectors().includes(inspector));
   }
   assert.deepEqual(await looking, { refused: "document-unreadable" });
-  assert.deepEqual(readdirSync("/dev/shm"), before);
+  assert.deepEqual(scratchFiles(), before);
 });
 
 test("a source that fails hands its own fault on, and the next document is served", async () => {
