@@ -19,9 +19,10 @@ const seeds = { whole: 200, alone: 2000 };
 /** Files in one process, at most: each leaves some memory behind. */
 const unitFilesTogether = 80;
 const e2eFilesTogether = 40;
-/** Processes of tests at a time in a whole run: they wait for disks and timers, and boxes, browsers and printers for each other. */
-const unitConcurrency = 2;
-const e2eConcurrency = 4;
+/** Processes of tests at a time in a step that runs by itself: they wait for disks and timers, and boxes, browsers and printers for each other. */
+const concurrency = { unit: 4, e2e: 5 };
+/** The same in `npm test`, where both steps run side by side. */
+const sideBySide = { unit: 2, e2e: 4 };
 
 /** Characters of what a check found, told again at the very end. */
 const longestProblem = 2_000;
@@ -62,7 +63,11 @@ async function all(): Promise<Step[]> {
   const endAt = start + wholeMs;
   const checked = await checkStep();
   // Side by side: each takes what the others leave of the processors while they wait.
-  const done = [checked, ...(await Promise.all([unitStep, e2eStep, seedsStep].map((step) => step([], { endAt }))))];
+  const unit = unitStep([], { endAt, concurrency: sideBySide.unit });
+  const done = [
+    checked,
+    ...(await Promise.all([unit, e2eStep([], { endAt, concurrency: sideBySide.e2e, oneMoreAfter: unit }), seedsStep([], { endAt })])),
+  ];
   const again: Step[] = [];
   for (const step of done) again.push(systemClock.monotonic() < endAt ? await failedAgain(step, endAt) : step);
   return again;
@@ -90,17 +95,17 @@ async function checkStep(): Promise<Step> {
 async function unitStep(filters: readonly string[], options: TestOptions = {}): Promise<Step> {
   const files = testFiles(root, "test/**/*.test.ts", "test/e2e/", filters);
   const isWhole = filters.length === 0;
-  const whole = isWhole ? { concurrency: unitConcurrency, env: await boxes() } : {};
-  return tested("unit", await runTests(root, files, { ...options, filesTogether: unitFilesTogether, ...whole, show }));
+  const whole = isWhole ? { concurrency: concurrency.unit, env: await boxes() } : {};
+  return tested("unit", await runTests(root, files, { filesTogether: unitFilesTogether, ...whole, ...options, show }));
 }
 
 async function e2eStep(filters: readonly string[], options: TestOptions = {}): Promise<Step> {
   const files = testFiles(root, "test/e2e/**/*.test.ts", "test/e2e/sweeps/", filters);
   await using browser = await shareBrowser();
   const isWhole = filters.length === 0;
-  const together = isWhole ? { filesTogether: e2eFilesTogether, concurrency: e2eConcurrency } : {};
+  const together = isWhole ? { filesTogether: e2eFilesTogether, concurrency: concurrency.e2e } : {};
   const env = { ...browser.env, ...(isWhole ? { ...withoutPictures, ...(await boxes()) } : {}) };
-  return tested("e2e", await runTests(root, files, { ...options, ...together, env, show }));
+  return tested("e2e", await runTests(root, files, { ...together, ...options, env, show }));
 }
 
 async function sweepsStep(filters: readonly string[]): Promise<Step> {

@@ -10,6 +10,8 @@ import { heavyFirst } from "./weights.ts";
 export interface TestOptions {
   /** Processes at a time; two where none is named. */
   readonly concurrency?: number;
+  /** One more process begins when this resolves. */
+  readonly oneMoreAfter?: Promise<unknown>;
   /** Files that share a process, at most; none where none is named. */
   readonly filesTogether?: number;
   /** Time at which all of it has to be over, by the monotonic clock. */
@@ -80,6 +82,6 @@ export async function runTests(root: string, files: readonly string[], options: 
       for (const file of isShared ? await runTogether() : waiting.splice(0, 1)) await runAlone(file);
     }
   };
-  await Promise.all(Array.from({ length: concurrency }, work));
+  await Promise.all([...Array.from({ length: concurrency }, work), options.oneMoreAfter?.then(work)]);
   return files.flatMap((file) => results.get(file) ?? []);
 }

@@ -175,3 +175,12 @@ test("a program past its time is ended, with everything it started", async (t) =
   while (alive() && systemClock.monotonic() < deadline) await systemClock.sleep(10);
   assert.equal(alive(), false);
 });
+
+test("a process that begins later takes the files that wait", async (t) => {
+  const root = scratchTree(t, { "a.test.ts": tellsProcess, "b.test.ts": tellsProcess });
+  const leave = Promise.withResolvers<void>();
+  const options = { filesTogether: 2, concurrency: 0, oneMoreAfter: leave.promise };
+  const ran = outcome(root, ["a.test.ts", "b.test.ts"], options);
+  leave.resolve();
+  assert.equal((await ran).passed, 2);
+});
