@@ -1,17 +1,26 @@
-// Tests that a port in use is passed over.
+// Tests that a port which is in use, or was given out before, is passed over.
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { createServer } from "node:net";
 import { test } from "node:test";
+import type { Random } from "../../daemon/runtime/random.ts";
 import { freePort } from "./free-port.ts";
 
+/** Draws this port and those after it. */
+function drawingFrom(port: number): Random {
+  let drawn = port - 10_000;
+  return { bytes: () => Uint8Array.of(drawn >> 8, drawn++ & 255) };
+}
+
 test("where the port that is drawn is taken, another is", async (t) => {
-  let drawn = 4_000;
-  const random = { bytes: () => Uint8Array.of(drawn >> 8, drawn++ & 255) };
-  const taken = await freePort(random);
+  const taken = (await freePort(drawingFrom(14_000))) + 1;
   const server = createServer().listen(taken, "127.0.0.1");
   t.after(() => server.close());
-  await once(server, "listening");
-  drawn--;
-  assert.ok((await freePort(random)) > taken);
+  await once(server, "listening").catch((error: NodeJS.ErrnoException) => assert.equal(error.code, "EADDRINUSE"));
+  assert.ok((await freePort(drawingFrom(taken))) > taken);
+});
+
+test("a port is given out once, though nothing listens on it yet", async () => {
+  const given = await freePort(drawingFrom(15_000));
+  assert.ok((await freePort(drawingFrom(given))) > given);
 });
