@@ -3,6 +3,7 @@
 import { once } from "node:events";
 import { readdirSync, readFileSync, readlinkSync } from "node:fs";
 import { connect, createServer, type Server, type Socket } from "node:net";
+import { systemClock } from "../../daemon/runtime/clock.ts";
 import { freePort } from "../fakes/free-port.ts";
 import type { Links } from "./links.ts";
 
@@ -23,9 +24,18 @@ interface Line {
   readonly answering?: Socket;
 }
 
+interface Arrival {
+  readonly to: number;
+  readonly port: number;
+  readonly asking: Socket;
+}
+
+const togetherMs = 20;
+
 class ProxyLinks implements CountingLinks {
   readonly kind = "proxies on loopback";
   readonly outside = loopback;
+  readonly #arrivals: Arrival[] = [];
   readonly #servers: Server[] = [];
   readonly #processes = new Map<number, () => readonly (number | undefined)[]>();
   readonly #lines = new Set<Line>();
@@ -69,21 +79,31 @@ class ProxyLinks implements CountingLinks {
 
   async close(): Promise<void> {
     for (const server of this.#servers) server.close();
-    for (const { asking } of this.#lines) asking.destroy();
+    for (const { asking } of [...this.#lines, ...this.#arrivals.splice(0)]) asking.destroy();
   }
 
   readonly #host = (i: number): string => `${this.#net}.${i + 1}`;
   readonly #isCut = (from: number, to: number): boolean => this.#cuts.has(`${from} ${to}`);
 
   async #stand(to: number, port: number): Promise<void> {
-    const server = createServer({ pauseOnConnect: true }, (asking) => this.#connected(to, port, asking));
+    const server = createServer({ pauseOnConnect: true }, (asking) => this.#arrived({ to, port, asking }));
     server.listen(port, this.#host(to));
     await once(server, "listening");
     this.#servers.push(server);
   }
 
-  #connected(to: number, port: number, asking: Socket): void {
-    const from = this.#whoHolds(asking.remotePort ?? 0);
+  /** One reading of the table serves all that arrive together: etcds dial one that is not there yet faster than the table is read. */
+  #arrived(arrival: Arrival): void {
+    arrival.asking.on("error", () => undefined);
+    if (this.#arrivals.push(arrival) > 1) return;
+    systemClock.after(togetherMs, () => {
+      const table = readFileSync("/proc/net/tcp", "latin1");
+      for (const each of this.#arrivals.splice(0)) this.#connected(each, table);
+    });
+  }
+
+  #connected({ to, port, asking }: Arrival, table: string): void {
+    const from = this.#whoHolds(inodeOf(asking.remotePort ?? 0, table));
     // Another process of this machine, such as a test that knocks.
     if (from === undefined) return void asking.destroy();
     if (this.#isCut(from, to) || this.#isCut(to, from)) return this.#keep({ from, to, asking });
@@ -119,8 +139,7 @@ class ProxyLinks implements CountingLinks {
     if (this.#isCut(to, from)) answering.unpipe(asking).pause();
   }
 
-  #whoHolds(port: number): number | undefined {
-    const socket = inodeOf(port);
+  #whoHolds(socket: string | undefined): number | undefined {
     if (socket === undefined) return undefined;
     for (const [i, processes] of this.#processes) if (processes().some((pid) => pid !== undefined && holds(pid, socket))) return i;
     return undefined;
@@ -137,10 +156,10 @@ function join(one: Socket, other: Socket): void {
 }
 
 /** Inode of the connection whose own end on this machine has that port. Proxies listen on IPv4 only, and each table takes 10 ms to read. */
-function inodeOf(port: number): string | undefined {
+function inodeOf(port: number, table: string): string | undefined {
   const end = port.toString(16).toUpperCase().padStart(4, "0");
   const established = new RegExp(`^ *\\d+: \\w+:${end} \\S+ 01(?: +\\S+){5} +(\\d+)`, "m");
-  return established.exec(readFileSync("/proc/net/tcp", "latin1"))?.[1];
+  return established.exec(table)?.[1];
 }
 
 function holds(pid: number, inode: string): boolean {
