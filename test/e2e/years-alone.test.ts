@@ -46,8 +46,9 @@ test("a PIN locks at every box; after 400 days the boxes know each other, and on
   await cluster(boxes, 1);
   await lockCard(boxes);
 
-  // The first certificates of the boxes last 365 days.
-  await clock.forward(boxes.at(0), 250 * dayS);
+  // The first certificates of the boxes last 365 days, and are renewed from day 243 on. In two steps: the observer may see a step before the
+  // voter, which then signs by the date before it.
+  for (const days of [200, 50]) await clock.forward(boxes.at(0), days * dayS);
   for (const { name, box } of boxes.all) await until(async () => /certificate of this box was renewed/.test(box.log()), `${name} renews`);
   await clock.forward(boxes.at(0), 150 * dayS);
 
