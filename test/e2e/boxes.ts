@@ -63,6 +63,12 @@ export async function until<T>(look: () => Promise<T | undefined | false>, what:
  */
 type Housing = "own" | "hosted";
 
+/** Adds the ends of the boxes' logs to a failure. */
+function withLogs(error: unknown, all: readonly BoxPlan[], ...more: readonly string[]): Error {
+  const logs = all.map(({ name, box }) => `${name}: ${box.log().slice(-4000)}`);
+  return new Error([(error as Error).message, ...more, ...logs].join("\n"), { cause: error });
+}
+
 async function startHosted(config: string): Promise<BoxProcess> {
   const box = await startHostedBox(config);
   const { promise: exited, resolve } = Promise.withResolvers<number>();
@@ -70,7 +76,6 @@ async function startHosted(config: string): Promise<BoxProcess> {
     ...box,
     exited,
     pid: Number.NaN,
-    log: () => "(a hosted box has no log of its own)",
     kill: () => Promise.reject(new Error("a hosted box cannot be killed")),
     stop: async () => {
       await box.stop();
@@ -123,8 +128,7 @@ ${settings[i - 1] ?? ""}
       try {
         return await until(look, `box ${i + 1} sees that ${what}`);
       } catch (error) {
-        const logs = all.map(({ name, box }) => `${name}: ${box.log().slice(-2000)}`);
-        throw new Error([(error as Error).message, JSON.stringify(seen), ...logs].join("\n"), { cause: error });
+        throw withLogs(error, all, JSON.stringify(seen));
       }
     },
     [Symbol.asyncDispose]: async () => {
@@ -143,7 +147,10 @@ export async function cluster(boxes: Boxes, voters: number): Promise<void> {
     await boxes.at(i).quoin("cluster", "join", String(token));
   }
   for (let i = 1; i < voters; i++) {
-    await boxes.at(0).quoin("cluster", "promote", `box${i + 1}`);
+    await boxes
+      .at(0)
+      .quoin("cluster", "promote", `box${i + 1}`)
+      .catch((error: unknown) => Promise.reject(withLogs(error, boxes.all)));
     await boxes.sees(0, ({ boxes: all }) => all.filter(({ role }) => role === "voter").length === i + 1, `${i + 1} boxes vote`);
   }
   for (let i = 0; i < boxes.all.length; i++)

@@ -9,6 +9,8 @@ import type { HostAct, HostAnswer } from "./box-host.ts";
 import { boxAt, endsWithTests, hallConfig, newDirectory, type TestBox } from "./box-process.ts";
 
 export interface HostedBox extends TestBox {
+  /** End of the log that it shares with the other boxes of its process. */
+  log(): string;
   stop(): Promise<void>;
 }
 
@@ -23,10 +25,10 @@ export async function startHostedBox(settings: string = hallConfig): Promise<Hos
   const config = join(data, "quoin.yaml");
   await writeFile(config, settings);
   if (host === undefined || host.hasEnded) host = new Host();
-  const { ask } = host;
+  const { ask, log } = host;
   const { ready } = await ask({ start: { data, config, http: loopback, ipp: loopback, hashCost } });
   if (ready === undefined) throw new Error("the box started without saying where");
-  return { ...boxAt(data, ready), stop: async () => void (await ask({ stop: data })) };
+  return { ...boxAt(data, ready), log, stop: async () => void (await ask({ stop: data })) };
 }
 
 class Host {
@@ -52,6 +54,8 @@ class Host {
   get hasEnded(): boolean {
     return this.#child.exitCode !== null || this.#child.signalCode !== null;
   }
+
+  readonly log = (): string => this.#heard;
 
   readonly ask = async (act: HostAct): Promise<{ readonly ready?: TestBox["ready"] }> => {
     const id = ++this.#last;

@@ -142,7 +142,10 @@ export class Site implements AsyncDisposable {
       if (i < voters) {
         await this.surely(0, "POST", `cluster/boxes/${this.at(i).name}/vote`);
         const vote = async (): Promise<boolean> => (await this.view(0))?.boxes.filter(({ role }) => role === "voter").length === i + 1;
-        await until(vote, `${i + 1} boxes vote`);
+        await until(vote, `${i + 1} boxes vote`).catch((error: Error) => {
+          const logs = this.logs().map(({ name, text }) => `${name}: ${text.slice(-4000)}`);
+          throw new Error([error.message, ...logs].join("\n"), { cause: error });
+        });
       }
     }
     await this.whole();
