@@ -26,7 +26,7 @@ export default function Strip({ acted }: { readonly acted: () => void }) {
   });
   const printers = data?.printers ?? [];
   return (
-    <section className={css.strip} aria-label={say("kiosk.simulation")}>
+    <section className={css.strip} data-strip aria-label={say("kiosk.simulation")}>
       <Cards cards={data?.cards ?? []} acted={acted} />
       <Keys />
       {data?.coins && <Coins />}
@@ -113,7 +113,7 @@ function Coins() {
   return (
     <fieldset className={css.part}>
       <legend>{say("kiosk.simulation.coins")}</legend>
-      <div className={css.keys}>
+      <div className={css.coins}>
         {coins.map((coin) => (
           <UnstyledButton {...still} key={coin} className={css.chip} onClick={() => mutate(coin)}>
             {money(coin)}
