@@ -64,10 +64,8 @@ async function all(): Promise<Step[]> {
   const checked = await checkStep();
   // Side by side: each takes what the others leave of the processors while they wait.
   const unit = unitStep([], { endAt, concurrency: sideBySide.unit });
-  const done = [
-    checked,
-    ...(await Promise.all([unit, e2eStep([], { endAt, concurrency: sideBySide.e2e, oneMoreAfter: unit }), seedsStep([], { endAt })])),
-  ];
+  const e2e = e2eStep([], { endAt, concurrency: sideBySide.e2e, oneMoreAfter: unit });
+  const done = [checked, ...(await Promise.all([unit, e2e, seedsStep([], { endAt })]))];
   const again: Step[] = [];
   for (const step of done) again.push(systemClock.monotonic() < endAt ? await failedAgain(step, endAt) : step);
   return again;

@@ -30,6 +30,7 @@ interface Arrival {
   readonly asking: Socket;
 }
 
+/** Time for which arrivals are gathered. Reading the table of connections takes 10 ms. */
 const togetherMs = 20;
 
 class ProxyLinks implements CountingLinks {
@@ -155,7 +156,7 @@ function join(one: Socket, other: Socket): void {
   other.unpipe(one).pipe(one);
 }
 
-/** Inode of the connection whose own end on this machine has that port. Proxies listen on IPv4 only, and each table takes 10 ms to read. */
+/** Inode of the connection whose own end on this machine has that port. `table`: the text of /proc/net/tcp, as proxies listen on IPv4 only. */
 function inodeOf(port: number, table: string): string | undefined {
   const end = port.toString(16).toUpperCase().padStart(4, "0");
   const established = new RegExp(`^ *\\d+: \\w+:${end} \\S+ 01(?: +\\S+){5} +(\\d+)`, "m");
