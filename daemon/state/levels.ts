@@ -6,7 +6,7 @@ import type { Meta } from "./keys.ts";
  * Feature level of this code. A release that adds a kind of command, or a field that others must maintain, raises it by one and lists the
  * new kind below at that level. Later code still understands what a released level decided, and each journal entry of its boxes.
  */
-export const ownLevel = 2;
+export const ownLevel = 3;
 
 /** Rows of the ledger have a salt for the hashes of their personal words. */
 export const saltedFrom = 2;
