@@ -153,7 +153,6 @@ function queuesNamed(
 /** The box over its API. */
 async function boxQueues(context: Context, { mode, trust }: { readonly mode: Mode; readonly trust: boolean }): Promise<BoxQueues> {
   const { client, target } = context;
-  const { clock } = context.io;
   const [{ printers }, { queues }] = await Promise.all([client.call("GET /api/v1/printers", {}), client.call("GET /api/v1/queues", {})]);
   // A box that listens everywhere names itself as its own network knows it; the address that was typed works from here.
   const reached = (uri: string): string => {
@@ -182,7 +181,6 @@ async function boxQueues(context: Context, { mode, trust }: { readonly mode: Mod
         await client.call("PUT /api/v1/queues/{queue}", { ...asked, body: { ...asked.body, trustedComputers: [trusted] } });
       return address;
     },
-    formatsAt: (address) => formatsAt(address, clock),
     ...boxRemovals(context),
   };
 }
@@ -204,6 +202,7 @@ function boxRemovals(context: Context): BoxRemovals {
   return {
     removeQueue: (queue) => remove(() => client.call("DELETE /api/v1/queues/{queue}", { params: { queue }, query: { ifEmpty: true } })),
     removePrinter: (printer) => remove(() => client.call("DELETE /api/v1/printers/{printer}", { params: { printer } })),
+    formatsAt: (address) => formatsAt(address, context.io.clock),
   };
 }
 

@@ -49,6 +49,8 @@ export interface BoxRemovals {
   /** Throws while documents wait there: without their queue they could not be released. */
   removeQueue(name: string): Promise<void>;
   removePrinter(name: string): Promise<void>;
+  /** Formats that can be sent there from this machine; undefined where it cannot be reached. */
+  formatsAt(address: string): Promise<readonly string[] | undefined>;
 }
 
 /** The box, as this needs it. Throws what its API refuses. */
@@ -63,8 +65,6 @@ export interface BoxQueues extends BoxRemovals {
   ): Promise<readonly string[] | undefined>;
   /** Answers its address for this server. */
   addQueue(name: string, about: { readonly printer: string; readonly title: string }): Promise<string>;
-  /** Formats that can be sent there from this machine; undefined where it cannot be reached. */
-  formatsAt(address: string): Promise<readonly string[] | undefined>;
 }
 
 export interface RedirectDeps {
@@ -254,6 +254,12 @@ async function isIdle({ cups, clock }: RedirectDeps, name: string): Promise<bool
   return false;
 }
 
+/** Says whether a queue stays busy with a job that the box is taking. CUPS also calls a queue busy that waits for a box that is off. */
+export async function isHandingOver(deps: RedirectDeps, box: BoxRemovals, queue: Pick<CupsQueue, "name" | "shown">): Promise<boolean> {
+  if (!(await isPrinting(deps.cups, queue.name))) return false;
+  return (await box.formatsAt(queue.shown)) !== undefined && !(await isIdle(deps, queue.name));
+}
+
 /**
  * Removes what was made at the box for a queue. Documents that still wait there keep it, and so does a box that is off: then the record
  * stays, too, and the next run tries again.
@@ -293,7 +299,7 @@ export async function returnQueues(
       // A run that ended half-way left some as they were; one that is gone from the server has nothing to get back.
       if (queue !== undefined && withoutPassword(queue.shown) !== withoutPassword(before.device)) {
         if (!printsAtBox(queue, before)) return { name, why: "changed" };
-        if (!now && !(await isIdle(deps, name))) return { name, why: "busy" };
+        if (!now && (await isHandingOver(deps, box, queue))) return { name, why: "busy" };
         await setDevice(deps.cups, name, before.device);
       }
       if (queue !== undefined) {

@@ -1,0 +1,35 @@
+// The queues of a CUPS server get their printers back while their box is off, with the jobs that were waiting for it.
+import assert from "node:assert/strict";
+import { execFile } from "node:child_process";
+import { writeFile } from "node:fs/promises";
+import { test } from "node:test";
+import { promisify } from "node:util";
+import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { savedQueues, startPrintServer } from "../fakes/cups-server.ts";
+import { noCupsd } from "../fakes/cupsd.ts";
+import { boxProgram } from "../runner/joined-box.ts";
+import { until } from "./box-process.ts";
+import { ownHall } from "./hall.ts";
+
+const run = promisify(execFile);
+
+test("undo gives back queues that are trying to reach a box that is off, and their jobs print", { skip: noCupsd() }, async (t) => {
+  const { box, printer } = await ownHall(t);
+  const server = await startPrintServer(["near", "far"].map((name) => ({ name, device: `${printer.uri}/${name}` })));
+  t.after(() => server.close());
+  const host = ["-h", server.at("socket")];
+  const places = ["--cups", server.at("etc"), "--socket", server.at("socket")];
+  await savedQueues(server);
+  await box.quoin("print-server", "redirect", "--all", ...places);
+  await box.kill();
+
+  await writeFile(server.at("essay.pdf"), testDocument("Essay"));
+  const ways = { near: ["--data", box.data], far: ["--box", box.ready.http ?? "", "--token", "any"] };
+  for (const [queue, way] of Object.entries(ways)) {
+    await run("lp", [...host, "-d", queue, server.at("essay.pdf")]);
+    await until("CUPS to try the box", async () => /now printing/.test((await run("lpstat", [...host, "-p", queue])).stdout) || undefined);
+    const { stdout } = await run(process.execPath, [boxProgram(), "print-server", "undo", queue, ...places, ...way, "--json"]);
+    assert.deepEqual(JSON.parse(stdout).queues, [{ name: queue, device: `${printer.uri}/${queue}`, emptied: false }]);
+  }
+  await until("both jobs at the printer", async () => printer.documents.length === 2 || undefined);
+});
