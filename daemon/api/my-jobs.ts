@@ -1,6 +1,7 @@
 // A user's own jobs in the portal: listed with their printers, changed, printed, deleted; and uploads.
 import { defined } from "../domain/defined.ts";
-import { finishings, laidOut, layoutOf, type PageLayout, tallyOfCopy, type Ticket } from "../domain/document.ts";
+import { laidOut, layoutOf, type PageLayout, tallyOfCopy, type Ticket } from "../domain/document.ts";
+import { finishings } from "../domain/finishes.ts";
 import type { PrinterName, QueueName } from "../domain/ids.ts";
 import { isShareable } from "../domain/delegation.ts";
 import { atLeast, isHeld, isUnowned, type Job } from "../domain/job.ts";

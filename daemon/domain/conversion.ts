@@ -17,6 +17,7 @@ import {
   sidesOf,
   type Ticket,
 } from "./document.ts";
+import { finishesOf } from "./finishes.ts";
 import { fitsOn, isSameSize, mediaSize, type PaperSize, sheets, sizeOfMedia, usualPapers } from "./paper.ts";
 import { asTold, type Capabilities, type Feature, lacking, neverAsked, type SheetBack } from "./printing.ts";
 
@@ -180,9 +181,8 @@ function makesUpFor(feature: Feature, ticket: Ticket): boolean {
  */
 function repeats(ticket: Ticket, facts: PackedFacts, able: Capabilities): boolean {
   const [each, copies] = [impressionsInCopy(facts, ticket), copiesOf(facts, ticket)];
-  const { finishing = "none" } = ticket;
   const isTurned = able.duplex && sidesOf(facts, ticket) !== "one-sided";
-  return able.copies === 1 && finishing === "none" && each * copies <= mostPages && !(isTurned && each % 2 === 1);
+  return able.copies === 1 && finishesOf(ticket).length === 0 && each * copies <= mostPages && !(isTurned && each % 2 === 1);
 }
 
 const targetFor = (able: Capabilities): Target | undefined => makeable.find((each) => spelling(each, able) !== undefined);

@@ -1,6 +1,7 @@
 // Pages of a document, the ticket by which a user wants them printed, and the impressions and sheets that result.
 import { assert } from "./bug.ts";
 import { mediaSize, type PaperSize, type SizeClass } from "./paper.ts";
+import type { PrintOptions } from "./print-options.ts";
 
 /** Formats of word processors, tables and slides; the older kind is one format for all three. */
 export const officeFormats = [
@@ -124,12 +125,8 @@ export type ColorMode = "auto" | "monochrome" | "color";
 /** IPP's print-quality: draft, normal, high. Never priced. */
 export type Quality = 3 | 4 | 5;
 
-/** Finishing of each copy, wherever on the paper the printer applies it. */
-export const finishings = ["none", "staple", "punch", "staple-punch"] as const;
-export type Finishing = (typeof finishings)[number];
-
 /** Ticket: how a document is to be printed. IPP's attributes, parsed. */
-export interface Ticket {
+export interface Ticket extends PrintOptions {
   readonly copies: number;
   readonly sides: Sides;
   readonly color: ColorMode;
@@ -142,8 +139,6 @@ export interface Ticket {
   readonly media?: string;
   /** Absent: the printer's own. */
   readonly quality?: Quality;
-  /** Absent: none. */
-  readonly finishing?: Finishing;
   /** Print it as it was sent, whatever the rules make of it: for those whose group may print in colour by a tick of its own. */
   readonly asSent?: true;
   /** Its owner says so: it is printed only where printers are cleared for that. */

@@ -1,7 +1,6 @@
 // Calculates the price of a print. A price is a list of lines, so that each can be explained; one half-up rounding for each line.
 import {
   copiesOf,
-  type Finishing,
   type Impression,
   impressionsInCopy,
   impressionsOfCopy,
@@ -13,6 +12,7 @@ import {
   tallyOfCopy,
   type Ticket,
 } from "./document.ts";
+import type { Finishing } from "./finishes.ts";
 import type { PriceName, PrinterName } from "./ids.ts";
 import { type Money, money, share, zero } from "./money.ts";
 import { isLarge, largeSizes } from "./paper.ts";

@@ -3,8 +3,6 @@ import { defined } from "./defined.ts";
 import {
   isBooklet,
   type ColorMode,
-  type Finishing,
-  finishings,
   impressionsInCopy,
   mostCopies,
   type PackedFacts,
@@ -15,14 +13,16 @@ import {
   type Ticket,
 } from "./document.ts";
 import type { CountingProfile, EvidenceProfile } from "./evidence.ts";
+import { type Finishing, finishings } from "./finishes.ts";
 import type { Hours } from "./hours.ts";
 import type { PriceName, PrinterName, QueueName, TerminalName } from "./ids.ts";
 import type { IdentityStrength } from "./job.ts";
 import type { ReleaseMode } from "./user.ts";
 import { mediaSize, paperInstead } from "./paper.ts";
+import { missingOptions, type OptionCapabilities, type OptionFeature } from "./print-options.ts";
 
 /** Capabilities that a printer reported when it was last asked. Documents are checked against them; what comes back is judged. */
-export interface Capabilities {
+export interface Capabilities extends OptionCapabilities {
   readonly makeModel: string;
   readonly formats: readonly string[];
   readonly color: boolean;
@@ -41,8 +41,6 @@ export interface Capabilities {
   readonly pageRanges?: boolean;
   /** print-quality-supported, by IPP's numbers; absent: normal only. */
   readonly qualities?: readonly Quality[];
-  /** Finishing that it offers, each with its number in finishings-supported; absent: none. */
-  readonly finishings?: Readonly<Partial<Record<Finisher, number>>>;
   /** Accepted PWG rasters; absent: those that every printer with PWG raster accepts. */
   readonly raster?: RasterKinds;
   /** Resolutions for Apple raster, dots per inch. */
@@ -55,22 +53,9 @@ export interface Capabilities {
   readonly askedAt: number;
 }
 
-export type Finisher = "staple" | "punch";
-
-export const finishersFor: Readonly<Record<Finishing, readonly Finisher[]>> = {
-  none: [],
-  staple: ["staple"],
-  punch: ["punch"],
-  "staple-punch": ["staple", "punch"],
-};
-
-/** Says whether a printer has every finisher that this finishing needs. */
-export const canFinish = (finishing: Finishing = "none", { finishings = {} }: Capabilities = neverAsked): boolean =>
-  finishersFor[finishing].every((finisher) => finishings[finisher] !== undefined);
-
 /** Finishing that all of these printers offer. */
 export const finishingsOf = (able: readonly (Capabilities | undefined)[]): readonly Finishing[] =>
-  finishings.filter((finishing) => able.some((each) => canFinish(finishing, each)));
+  finishings.filter((finishing) => able.some((each) => missingOptions({ copies: 1, finishing }, each ?? {}).length === 0));
 
 /** PWG 5102.4, sheet-back; Apple's DM1, 2, 3 and 4. */
 export type SheetBack = "normal" | "flipped" | "rotated" | "manual-tumble";
@@ -229,7 +214,7 @@ export type Feature =
   | "imposition-template"
   | "page-ranges"
   | "media"
-  | "finishings";
+  | OptionFeature;
 
 /**
  * Capabilities of a printer that was never asked: PDF, and whatever every printer can do or visibly leaves undone. Features that a printer
@@ -258,9 +243,8 @@ export function lacking(ticket: Ticket, format: string, able: Capabilities = nev
     ["imposition-template", isBooklet(ticket)],
     ["page-ranges", ticket.pageRanges !== undefined && !choosesPages(ticket, able)],
     ["media", ticket.media !== undefined && !able.media.includes(ticket.media)],
-    ["finishings", !canFinish(ticket.finishing, able)],
   ];
-  return lacks.filter(([, lacking]) => lacking).map(([feature]) => feature);
+  return [...lacks.filter(([, lacking]) => lacking).map(([feature]) => feature), ...missingOptions(ticket, able)];
 }
 
 /** CUPS takes page-ranges for the sides that number-up leaves, not for the document's pages. */

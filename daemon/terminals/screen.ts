@@ -1,5 +1,6 @@
 // Screen of a terminal as data: text, two-line displays and the browser draw the same. PURE and JSON: no secret, no digit of a code.
-import type { ColorMode, Finishing, PageLayout, Sides } from "../domain/document.ts";
+import type { ColorMode, PageLayout, Sides } from "../domain/document.ts";
+import type { Finishing } from "../domain/finishes.ts";
 import type { JobId, PrinterName, QueueName, TerminalName } from "../domain/ids.ts";
 import type { Lock } from "../domain/job.ts";
 import type { Message } from "../domain/message.ts";

@@ -1,5 +1,6 @@
 // Moves of a user who changes how a document is printed: a key for each choice, numbers typed. Each choice is priced anew. PURE.
-import { type Finishing, finishings, laidOut, layoutOf, mostCopies, type PageLayout, type Sides, type Ticket } from "../domain/document.ts";
+import { laidOut, layoutOf, mostCopies, type PageLayout, type Sides, type Ticket } from "../domain/document.ts";
+import { type Finishing, finishings } from "../domain/finishes.ts";
 import { lockOf } from "../domain/job.ts";
 import { accept, askedFor, asking } from "./list-moves.ts";
 import { follow } from "./refresh-moves.ts";

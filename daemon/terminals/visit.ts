@@ -1,6 +1,7 @@
 // Visit of one user at one terminal: waiting jobs, choices, prices. PURE: no clock, no chance, no Node, no packages.
 import { defined } from "../domain/defined.ts";
-import type { Finishing, Ticket } from "../domain/document.ts";
+import type { Ticket } from "../domain/document.ts";
+import type { Finishing } from "../domain/finishes.ts";
 import type { JobId, PrinterName, QueueName, UserId } from "../domain/ids.ts";
 import { isHeld, type Job, lockOf } from "../domain/job.ts";
 import type { Message } from "../domain/message.ts";

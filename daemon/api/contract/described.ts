@@ -2,7 +2,8 @@
 // terminals.
 import { z } from "zod";
 import { alertCauses } from "../../domain/alert.ts";
-import { finishings, layouts } from "../../domain/document.ts";
+import { layouts } from "../../domain/document.ts";
+import { finishings } from "../../domain/finishes.ts";
 import { paymentMeans } from "../../domain/ledger.ts";
 import { noticeEvents } from "../../domain/message.ts";
 import { leftOuts } from "../../domain/printing.ts";

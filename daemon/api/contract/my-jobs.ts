@@ -1,6 +1,7 @@
 // A user's own jobs: waiting ones with their options, printers and prices; uploads.
 import { z } from "zod";
-import { finishings, layouts } from "../../domain/document.ts";
+import { layouts } from "../../domain/document.ts";
+import { finishings } from "../../domain/finishes.ts";
 import type { ChosenPaper } from "../../domain/paper.ts";
 import { periods } from "../../domain/period.ts";
 import { jobField, jobFieldValues } from "./job-fields.ts";

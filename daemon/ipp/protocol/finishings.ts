@@ -1,9 +1,11 @@
 // Translates staples and punched holes to and from IPP's numbers (RFC 8011 §5.2.6, PWG 5100.1). Pure.
-import { defined } from "../../domain/defined.ts";
-import { type Finishing, finishings } from "../../domain/document.ts";
-import { type Capabilities, finishersFor } from "../../domain/printing.ts";
+import { finishersFor, type Finishing, finishings } from "../../domain/finishes.ts";
+import { type Collation, type Orientation, orientations } from "../../domain/print-options.ts";
+import type { Capabilities } from "../../domain/printing.ts";
 
-const none = 3;
+/** IPP's number for loose sheets. */
+export const noFinishing = 3;
+const none = noFinishing;
 const anywhere = { staple: 4, punch: 5 } as const;
 
 /** Says whether a finishing's number means a staple, or several, in a certain corner or along a certain edge. */
@@ -43,10 +45,11 @@ export function finishingByTemplates(asked: readonly (string | undefined)[]): Fi
   return known.length === asked.length ? finishingOf(known.map((each) => templates[each])) : undefined;
 }
 
-/** Finishing that a printer announces. One that cannot be told to leave the sheets loose is asked for none. */
-export function readFinishings(told: readonly number[]): Pick<Capabilities, "finishings"> {
-  const staple = told.includes(anywhere.staple) ? anywhere.staple : told.find(isPlace);
-  const punch = told.find((number) => number === anywhere.punch);
-  if (!told.includes(none) || (staple ?? punch) === undefined) return {};
-  return { finishings: { ...defined({ staple, punch }) } };
-}
+/** Values of `multiple-document-handling` that set the order of copies (RFC 8011 §5.2.4). */
+export const collationKeywords: Readonly<Record<Collation, string>> = {
+  collated: "separate-documents-collated-copies",
+  uncollated: "separate-documents-uncollated-copies",
+};
+
+/** Returns the value of `orientation-requested` for an orientation. */
+export const orientationNumber = (orientation: Orientation): number => orientations.indexOf(orientation) + 3;

@@ -54,6 +54,12 @@ export const margin = 423;
 export const mediaSource = "auto";
 export const mediaType = "stationery";
 
+/** Builds an attribute of syntax `keyword | name`: a name where the value has characters that no keyword has. */
+export const keywordOrName = (name: string, ...values: readonly [string, ...string[]]): Attribute => ({
+  name,
+  values: values.map((value) => ({ tag: /^[\w.-]+$/.test(value) ? tags.keyword : tags.name, value })),
+});
+
 /** Builds the members of a `media-size` collection. */
 export const mediaSize = (media: Media): readonly Attribute[] => [
   integer("x-dimension", media.width),

@@ -2,7 +2,6 @@
 import { type Engine, wayToPrint } from "../../domain/conversion.ts";
 import {
   type DocumentFormat,
-  type Finishing,
   drawnByPrinters,
   mostCopies,
   type PackedFacts,
@@ -11,6 +10,7 @@ import {
   type Quality,
   type Ticket,
 } from "../../domain/document.ts";
+import type { Finishing } from "../../domain/finishes.ts";
 import { type Capabilities, finishingsOf, type Printer, type Queue, type RasterKinds } from "../../domain/printing.ts";
 import type { PrintService } from "./print-service.ts";
 import { a4, type Media, unionOfMedia } from "../protocol/media.ts";

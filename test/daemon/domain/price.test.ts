@@ -2,15 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
-import {
-  finishings,
-  impressionsInCopy,
-  impressionsOfCopy,
-  pack,
-  type PackedFacts,
-  plainTicket,
-  type Ticket,
-} from "../../../daemon/domain/document.ts";
+import { impressionsInCopy, impressionsOfCopy, pack, type PackedFacts, plainTicket, type Ticket } from "../../../daemon/domain/document.ts";
+import { finishings } from "../../../daemon/domain/finishes.ts";
 import type { PriceName } from "../../../daemon/domain/ids.ts";
 import { money, parseMoney, share, showMoney } from "../../../daemon/domain/money.ts";
 import { type PriceProfile, pricesAt, pricesFor, quote, quoteCheapest, quoteFirst } from "../../../daemon/domain/price.ts";

@@ -1,5 +1,6 @@
 // Every screen of a terminal, with the longest texts. For tests of what is drawn from it.
-import { finishings, layouts } from "../../../daemon/domain/document.ts";
+import { layouts } from "../../../daemon/domain/document.ts";
+import { finishings } from "../../../daemon/domain/finishes.ts";
 import type { JobId, PrinterName, QueueName, TerminalName } from "../../../daemon/domain/ids.ts";
 import { noticeEvents } from "../../../daemon/domain/message.ts";
 import { money } from "../../../daemon/domain/money.ts";

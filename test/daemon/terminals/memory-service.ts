@@ -10,7 +10,8 @@ import type { Message } from "../../../daemon/domain/message.ts";
 import { type Money, money } from "../../../daemon/domain/money.ts";
 import { type PriceProfile, type Quote, quote, quoteFirst } from "../../../daemon/domain/price.ts";
 import { isRefusal, type Refusal, refuse } from "../../../daemon/domain/refusal.ts";
-import { canFinish, type Capabilities, finishingsOf, leftOut } from "../../../daemon/domain/printing.ts";
+import { missingOptions } from "../../../daemon/domain/print-options.ts";
+import { type Capabilities, finishingsOf, leftOut } from "../../../daemon/domain/printing.ts";
 import type { User } from "../../../daemon/domain/user.ts";
 import type { Progress } from "../../../daemon/printing/printers/drivers/contract.ts";
 import type { ReleaseRequest } from "../../../daemon/printing/jobs/release.ts";
@@ -144,7 +145,7 @@ export class MemoryService implements TerminalService {
     if (!facts) return refuse(job.document?.problem ?? "job-not-possible");
     const only = this.#only.get(id);
     if (only && !only.includes(printer)) return refuse("document-format-not-supported", { name: printer, other: only[0] ?? "" });
-    if (!canFinish(ticket.finishing, this.able.get(printer))) return refuse("printer-not-compatible", { name: printer });
+    if (missingOptions(ticket, this.able.get(printer) ?? {}).length > 0) return refuse("printer-not-compatible", { name: printer });
     if (!profile) return refuse("no-such-thing", { kind: "printer", name: printer });
     const { suggested, black } = this.rules;
     const isBlackened = black === true && !ticket.asSent && ticket.color !== "monochrome" && facts.pages !== facts.pages.toLowerCase();

@@ -25,9 +25,9 @@ import {
   uri,
 } from "../../../ipp/protocol/build.ts";
 import { jobStates, operations, printerStates } from "../../../ipp/protocol/codes.ts";
-import { readFinishings } from "../../../ipp/protocol/finishings.ts";
 import { type Attribute, type Group, type Message, type Resolution, tags } from "../../../ipp/protocol/message.ts";
 import type { PrinterStatus, PrintOrder } from "./contract.ts";
+import { optionAttributes, readOptions } from "./ipp-options.ts";
 import { readSupplies, supplyWords } from "./ipp-supplies.ts";
 import { cut, printable } from "./printer-text.ts";
 import { pricedAttributes, ticketAttributes } from "./ticket.ts";
@@ -94,7 +94,7 @@ const described: readonly [string, ...string[]] = [
   "media-default",
   "media-ready",
   "print-quality-supported",
-  "finishings-supported",
+  ...optionAttributes,
   "pwg-raster-document-type-supported",
   "pwg-raster-document-resolution-supported",
   "color-supported",
@@ -215,7 +215,7 @@ export function readAnnounced(answer: Message, askedAt: number): AnnouncedCapabi
     ...(numberUp.length === 0 ? {} : { numberUp: numberUp.filter((each) => each >= 1).slice(0, 32) }),
     ...(booleanOf(from, "page-ranges-supported") ? { pageRanges: true } : {}),
     ...readQualities(from),
-    ...readFinishings(numbersOf(from, "finishings-supported")),
+    ...readOptions(from),
     ...readRaster(from),
     ...readSheets(from),
     ...(isPrintServer(textOf(from, "cups-version")) ? { passesOn: true } : {}),

@@ -1,14 +1,18 @@
 // Translates a ticket into a printer's attributes. Pure; an attribute that a printer does not announce is never sent, so features that it
 // lacks are refused before (`daemon/domain/printing.ts`).
 import type { Ticket } from "../../../domain/document.ts";
+import { finishesOf, finishNumbers, resolveFinish } from "../../../domain/finishes.ts";
+import { finishesAt } from "../../../domain/print-options.ts";
 import type { Capabilities } from "../../../domain/printing.ts";
-import { attribute, enumeration, integer, keyword } from "../../../ipp/protocol/build.ts";
-import { finishingNumbers } from "../../../ipp/protocol/finishings.ts";
+import { attribute, collection, enumeration, integer, keyword } from "../../../ipp/protocol/build.ts";
+import { collationKeywords, noFinishing, orientationNumber } from "../../../ipp/protocol/finishings.ts";
+import { keywordOrName, mediaSize, parseMedia } from "../../../ipp/protocol/media.ts";
 import { type Attribute, tags } from "../../../ipp/protocol/message.ts";
 
 /** Job template attributes (RFC 8011 §5.2, PWG 5100.13 §6.2), all of them explicit: a printer's own defaults are not what was priced. */
 export function ticketAttributes(ticket: Ticket, capabilities: Capabilities): readonly Attribute[] {
-  const { pageRanges, media, quality, finishing } = ticket;
+  const { pageRanges, quality, outputBin, orientation, scaling } = ticket;
+  const collation = ticket.uncollated ? "uncollated" : "collated";
   const [firstRange, ...otherRanges] = (pageRanges ?? []).map(([from, to]) => ({ from, to }));
   const wanted: readonly (Attribute | false | undefined)[] = [
     capabilities.copies > 1 && integer("copies", ticket.copies),
@@ -16,12 +20,47 @@ export function ticketAttributes(ticket: Ticket, capabilities: Capabilities): re
     capabilities.colorModes?.includes(ticket.color) && keyword("print-color-mode", ticket.color),
     capabilities.numberUp?.includes(ticket.numberUp) && integer("number-up", ticket.numberUp),
     capabilities.pageRanges && firstRange && attribute("page-ranges", tags.rangeOfInteger, firstRange, ...otherRanges),
-    media !== undefined && capabilities.media.includes(media) && keyword("media", media),
+    mediaAttribute(ticket, capabilities),
     quality !== undefined && capabilities.qualities?.includes(quality) && enumeration("print-quality", quality),
-    capabilities.finishings && enumeration("finishings", ...finishingNumbers(finishing, capabilities.finishings)),
+    finishingsAttribute(ticket, capabilities),
+    outputBin !== undefined && capabilities.outputBins?.includes(outputBin) && keywordOrName("output-bin", outputBin),
+    orientation && capabilities.orientations?.includes(orientation) && enumeration("orientation-requested", orientationNumber(orientation)),
+    scaling && capabilities.scalings?.includes(scaling) && keyword("print-scaling", scaling),
+    ticket.copies > 1 &&
+      capabilities.collations?.includes(collation) &&
+      keyword("multiple-document-handling", collationKeywords[collation]),
   ];
   return wanted.filter((each) => each !== false && each !== undefined);
 }
 
+/** `media` and `media-col` exclude each other (PWG 5100.7), so the size moves into the collection where a tray or a paper type is named. */
+function mediaAttribute({ media, tray, paperType }: Ticket, capabilities: Capabilities): Attribute | undefined {
+  const sizeName = capabilities.media.find((name) => name === media);
+  const members = [
+    ...(tray !== undefined && capabilities.trays?.includes(tray) ? [keywordOrName("media-source", tray)] : []),
+    ...(paperType !== undefined && capabilities.paperTypes?.includes(paperType) ? [keywordOrName("media-type", paperType)] : []),
+  ];
+  if (members.length === 0) return sizeName === undefined ? undefined : keyword("media", sizeName);
+  if (sizeName === undefined) return collection("media-col", members);
+  const size = parseMedia(sizeName);
+  return collection("media-col", [size ? collection("media-size", mediaSize(size)) : keyword("media-size-name", sizeName), ...members]);
+}
+
+function finishingsAttribute(ticket: Ticket, capabilities: Capabilities): Attribute | undefined {
+  const available = finishesAt(capabilities);
+  if (available.length === 0) return undefined;
+  const finishes = finishesOf(ticket).flatMap((finish) => resolveFinish(finish, available) ?? []);
+  const [first = noFinishing, ...more] = finishes.map((finish) => finishNumbers[finish]);
+  return enumeration("finishings", first, ...more);
+}
+
 /** Attributes that change the print and its price: a printer that ignores one of these would print what was not paid for. */
-export const pricedAttributes: readonly string[] = ["copies", "print-color-mode", "number-up", "page-ranges", "finishings"];
+export const pricedAttributes: readonly string[] = [
+  "copies",
+  "print-color-mode",
+  "number-up",
+  "page-ranges",
+  "finishings",
+  "media-col",
+  "output-bin",
+];

@@ -14,7 +14,6 @@ import {
   textsOf,
 } from "../../../../daemon/ipp/protocol/build.ts";
 import { operations, statuses } from "../../../../daemon/ipp/protocol/codes.ts";
-import { readFinishings } from "../../../../daemon/ipp/protocol/finishings.ts";
 import { tags } from "../../../../daemon/ipp/protocol/message.ts";
 import { ablePrinter } from "../able-printer.ts";
 import { ask, door, jobId, MemoryService, pdf } from "../exchange.ts";
@@ -83,10 +82,4 @@ test("what no printer of the queue does is named, and the job stays loose sheets
     assert.deepEqual([status, finishing, unsupported], [statuses.okIgnoredOrSubstituted, undefined, ["finishings"]], `${numbers}`);
   }
   assert.equal((await send(3)).status, statuses.ok);
-});
-
-test("of what printers announce, the plain word comes before a place", () => {
-  assert.deepEqual(readFinishings([3, 20, 4, 5]), { finishings: { staple: 4, punch: 5 } });
-  assert.deepEqual(readFinishings([3, 28, 20]), { finishings: { staple: 28 } });
-  for (const nothing of [[], [3], [3, 6, 32], [4, 5]]) assert.deepEqual(readFinishings(nothing), {}, `${nothing}`);
 });

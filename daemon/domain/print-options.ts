@@ -1,0 +1,78 @@
+// Options of a job that only the printer can carry out: tray, paper type, output bin, finishes, orientation, scaling and the order of copies.
+// Values are IPP's keywords, or a maker's own as its printer announces them.
+import { type Finish, finishByNumber, type Finisher, finishesOf, type FinishingOptions, resolveFinish } from "./finishes.ts";
+
+/** In the order of IPP's `orientation-requested`, which numbers them from 3. */
+export const orientations = ["portrait", "landscape", "reverse-landscape", "reverse-portrait"] as const;
+export type Orientation = (typeof orientations)[number];
+
+/** IPP's `print-scaling` without `auto`, which an absent value stands for. */
+export const scalings = ["auto-fit", "fit", "fill", "none"] as const;
+export type Scaling = (typeof scalings)[number];
+
+/** IPP's keyword for plain paper. Every printer has it, so a ticket does not name it. */
+export const plainPaper = "stationery";
+
+/** The options of a ticket. An absent one is left to the printer. */
+export interface PrintOptions extends FinishingOptions {
+  /** IPP's `media-source`, such as `tray-2` or `by-pass-tray`. */
+  readonly tray?: string;
+  /** IPP's `media-type`, such as `stationery-letterhead` or `cardstock`. */
+  readonly paperType?: string;
+  /** IPP's `output-bin`, such as `stacker-1`. */
+  readonly outputBin?: string;
+  readonly orientation?: Orientation;
+  readonly scaling?: Scaling;
+  /** All copies of the first sheet come out, then all of the second. */
+  readonly uncollated?: true;
+}
+
+/** Paper that a printer reports in one of its trays. */
+export interface LoadedTray {
+  readonly tray: string;
+  /** PWG media name. */
+  readonly media?: string;
+  readonly paperType?: string;
+}
+
+export type Collation = "collated" | "uncollated";
+
+/** The options that a printer has. An absent list is an empty one. */
+export interface OptionCapabilities {
+  readonly trays?: readonly string[];
+  readonly paperTypes?: readonly string[];
+  readonly outputBins?: readonly string[];
+  /** Read it with {@link finishesAt}: older records have only `finishings`. */
+  readonly finishes?: readonly Finish[];
+  /** IPP's numbers of the staple and the punch that it uses where no place is named. */
+  readonly finishings?: Readonly<Partial<Record<Finisher, number>>>;
+  readonly orientations?: readonly Orientation[];
+  readonly scalings?: readonly Scaling[];
+  /** Orders of copies that it can be told. */
+  readonly collations?: readonly Collation[];
+  readonly loaded?: readonly LoadedTray[];
+}
+
+/** IPP's names of the options without which a job is not printed. */
+export type OptionFeature = "finishings" | "media-source" | "media-type" | "output-bin" | "multiple-document-handling";
+
+/** Says whether a text can name a tray, a paper type or a bin: a keyword, or a short name that a site gave it. */
+export const isOptionName = (name: string): boolean => /^[\p{L}\p{N}][\p{L}\p{N} ._+/()-]{0,63}$/u.test(name);
+
+/** Lists the finishes that a printer has. */
+export const finishesAt = ({ finishes, finishings = {} }: OptionCapabilities = {}): readonly Finish[] =>
+  finishes ?? Object.values(finishings).flatMap((number) => finishByNumber(number) ?? []);
+
+/** Lists the options of a ticket that a printer lacks. */
+export function missingOptions(ticket: PrintOptions & { readonly copies: number }, printer: OptionCapabilities): readonly OptionFeature[] {
+  const lacks = (value: string | undefined, available: readonly string[] = []): boolean =>
+    value !== undefined && !available.includes(value);
+  const checks: readonly [feature: OptionFeature, isMissing: boolean][] = [
+    ["finishings", finishesOf(ticket).some((finish) => resolveFinish(finish, finishesAt(printer)) === undefined)],
+    ["media-source", lacks(ticket.tray, printer.trays)],
+    ["media-type", ticket.paperType !== plainPaper && lacks(ticket.paperType, printer.paperTypes)],
+    ["output-bin", lacks(ticket.outputBin, printer.outputBins)],
+    ["multiple-document-handling", ticket.uncollated === true && ticket.copies > 1 && lacks("uncollated", printer.collations)],
+  ];
+  return checks.filter(([, isMissing]) => isMissing).map(([feature]) => feature);
+}
