@@ -1,5 +1,6 @@
 // Reads the Line Printer Daemon protocol (RFC 1179) as its clients speak it: a line for each request, and a control file that describes
 // documents. Pure.
+import { decodeClientText } from "../domain/client-text.ts";
 
 export const [yes, no] = ["\0", "\x01"] as const;
 
@@ -57,7 +58,7 @@ export interface ControlFile {
 export function readControl(bytes: Uint8Array): Map<string, ControlFile> {
   const files = new Map<string, { title: string; copies: number }>();
   let [user, job, last] = ["", "", ""];
-  for (const line of textOf(bytes).split(/\r?\n/)) {
+  for (const line of decodeLines(bytes)) {
     const [kind, value] = [line.charAt(0), line.slice(1).trim()];
     if (kind === "P") user = value;
     else if (kind === "J") job = value;
@@ -74,13 +75,16 @@ export function readControl(bytes: Uint8Array): Map<string, ControlFile> {
   return new Map([...files].map(([name, { title, copies }]) => [name, { user, title: titled(title), copies }]));
 }
 
-/** Old machines write names as their own country did; most of them were told Latin-1. */
-function textOf(bytes: Uint8Array): string {
-  try {
-    return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
-  } catch {
-    return new TextDecoder("latin1").decode(bytes);
+/** Decodes each line by itself: a title in Latin-1 must not spoil a user name in UTF-8. */
+function decodeLines(bytes: Uint8Array): string[] {
+  const lines: string[] = [];
+  for (let start = 0; start < bytes.length; ) {
+    const found = bytes.indexOf(0x0a, start);
+    const end = found < 0 ? bytes.length : found;
+    lines.push(decodeClientText(bytes.subarray(start, end)));
+    start = end + 1;
   }
+  return lines;
 }
 
 export interface QueueState {

@@ -1,5 +1,6 @@
 // Reads a client's connection: by lines, by counted bytes, or to its end. One that falls silent is given up.
 import type { Socket } from "node:net";
+import { decodeClientText } from "../domain/client-text.ts";
 import type { Clock } from "../runtime/clock.ts";
 
 /** The client is gone, silent, or sends nonsense. */
@@ -49,7 +50,7 @@ export class LpdConnection {
       if (end > longestLine || (end < 0 && line.length > longestLine)) throw new ClientGone("that is no command");
       if (end < 0) continue;
       this.#rest = line.subarray(end + 1);
-      return line.toString("latin1", 0, end);
+      return decodeClientText(line.subarray(0, end));
     }
   }
 

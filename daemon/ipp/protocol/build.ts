@@ -1,4 +1,5 @@
 // Builds and reads messages in small steps, so that operations read like the RFC's text. Pure.
+import { decodeClientText } from "../../domain/client-text.ts";
 import { type Attribute, type Group, type LocalText, type Message, type Range, type Resolution, tags, type Value } from "./message.ts";
 
 /** Value of a tag in memory. Out-of-band tags take no value: use {@link outOfBand}. */
@@ -103,7 +104,7 @@ export const firstOf = (from: Attributes, name: string): Value | undefined => fi
 
 /** Every value of an attribute that is text of some kind, as plain strings; values of other kinds are passed over. */
 export const textsOf = (from: Attributes, name: string): readonly string[] =>
-  (find(from, name)?.values ?? []).map(plainText).filter((each) => each !== undefined);
+  (find(from, name)?.values ?? []).map((value) => plainText(value)).filter((each) => each !== undefined);
 /** The first text of the attribute with this name. */
 export const textOf = (from: Attributes, name: string): string | undefined => textsOf(from, name)[0];
 
@@ -137,12 +138,14 @@ const textTags: ReadonlySet<number> = new Set([
   tags.textWithLanguage,
   tags.nameWithLanguage,
 ]);
-const looseUtf8 = new TextDecoder();
 
-/** The text of a value, its language dropped, what is not UTF-8 replaced; undefined for a value that is no text. */
-export function plainText({ tag, value }: Value): string | undefined {
+/** The text of a value without its language; undefined for a value that is no text. `charset`: of bytes that are not UTF-8. */
+export function plainText({ tag, value }: Value, charset?: string): string | undefined {
   if (typeof value === "string") return value;
   if (!textTags.has(tag)) return undefined;
   if (!(value instanceof Uint8Array)) return (value as LocalText).text;
-  return tag === tags.textWithLanguage || tag === tags.nameWithLanguage ? undefined : looseUtf8.decode(value);
+  const hasLanguage = tag === tags.textWithLanguage || tag === tags.nameWithLanguage;
+  // The language and the text each follow two bytes of length (RFC 8010 §3.9).
+  const start = hasLanguage ? 4 + (value[0] ?? 0) * 256 + (value[1] ?? 0) : 0;
+  return decodeClientText(value.subarray(start), charset);
 }

@@ -1,10 +1,12 @@
 // Turns a decoded message into a call for an operation: the checks that every operation shares (RFC 8011 §4.1), in the RFC's order.
+import { isLegacyCharset } from "../../domain/client-text.ts";
 import type { Queue } from "../../domain/printing.ts";
 import type { User } from "../../domain/user.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { type Language, languageOf } from "../../words/index.ts";
 import { type Answer, isVersion, say } from "./answer.ts";
 import { find, groupOf, groupsOf, numberOf, plainText, textOf } from "../protocol/build.ts";
+import { decodeDeclaredCharset } from "../protocol/charset.ts";
 import { operations, statuses } from "../protocol/codes.ts";
 import type { UnpackLimits } from "./compression.ts";
 import type { PrintService } from "./print-service.ts";
@@ -72,11 +74,12 @@ export const isCall = (value: Call | Answer): value is Call => "operation" in va
 
 /** Checks a request and finds its queue or job: a call for its operation, or the answer that refuses it. */
 export function readCall(
-  message: Message,
+  request: Message,
   connection: Connection,
   document: AsyncIterable<Uint8Array>,
   context: IppContext,
 ): Call | Answer {
+  const message = decodeDeclaredCharset(request);
   const wrong = wrongMessage(message);
   if (wrong) return wrong;
   const operation = groupOf(message, tags.operation) as Group;
@@ -119,7 +122,8 @@ function wrongMessage(message: Message): Answer | undefined {
     return say(statuses.badRequest, "The second attribute is not attributes-natural-language.");
   }
   const spoken = (textOf(first, "attributes-charset") ?? "").toLowerCase();
-  if (spoken !== "utf-8" && spoken !== "us-ascii") return say(statuses.charsetNotSupported, "Only utf-8 is spoken here.");
+  if (spoken !== "utf-8" && spoken !== "us-ascii" && !isLegacyCharset(spoken))
+    return say(statuses.charsetNotSupported, "This charset is not supported. Use utf-8.");
   const jobGroups = groupsOf(message, tags.job);
   if (jobGroups.length > 1) return say(statuses.badRequest, "There are two groups of job attributes.");
   return tooLong([...first.attributes, ...(jobGroups[0]?.attributes ?? [])]) ?? twice(jobGroups[0]?.attributes ?? []);

@@ -100,7 +100,7 @@ test("what every request must keep is checked in the RFC's order, and the answer
     ],
     ["language first", message([language, charset, target]), statuses.badRequest],
     ["charset as text", message([attribute("attributes-charset", tags.text, "utf-8"), language, target]), statuses.badRequest],
-    ["latin-1", message([attribute("attributes-charset", tags.charset, "iso-8859-1"), language, target]), statuses.charsetNotSupported],
+    ["UTF-16", message([attribute("attributes-charset", tags.charset, "utf-16"), language, target]), statuses.charsetNotSupported],
     ["UTF-8 in capitals", message([attribute("attributes-charset", tags.charset, "UTF-8"), language, target]), statuses.ok],
     ["unknown operation", message([charset, language, target], { code: 0x4003 }), statuses.operationNotSupported],
     ["no target", message([charset, language]), statuses.badRequest],
