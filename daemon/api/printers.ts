@@ -152,5 +152,6 @@ function printerView(printer: Printer, conditions: readonly PrinterCondition[]):
     state: condition?.state ?? "unknown",
     reasons: [...(condition?.reasons ?? []), ...(condition?.snmp ? [condition.snmp] : [])],
     supplies: (condition?.supplies ?? []).map((supply) => ({ ...supply, colors: [...supply.colors] })),
+    ...(condition?.paperLevels ? { paperLevels: [...condition.paperLevels] } : {}),
   };
 }

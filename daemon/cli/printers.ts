@@ -3,6 +3,8 @@ import type { PrinterView } from "../api/contract/printing.ts";
 import { defined } from "../domain/defined.ts";
 import type { SnmpAuthentication } from "../domain/printing.ts";
 import { type Language, say } from "../words/index.ts";
+import { paperLevelText, trayName } from "../words/paper-levels.ts";
+import { supplyLevelText, supplyName } from "../words/supplies.ts";
 import type { Cli, Context, RunCommand } from "./context.ts";
 import { linesOfInput } from "./input.ts";
 import { printerLabel } from "./labels.ts";
@@ -141,5 +143,18 @@ function printerShown(context: Context, printer: PrinterView): string[] {
     printer.askedAt === undefined ? undefined : [say(language, "cli.head.duplex"), yes(printer.duplex)],
     printer.askedAt === undefined ? undefined : [say(language, "cli.head.asked"), context.date(printer.askedAt)],
     [say(language, "cli.head.counts"), counts],
+    ...levelFacts(language, printer),
   ]);
 }
+
+/** A line for each supply and each tray. */
+const levelFacts = (language: Language, { supplies, paperLevels = [] }: PrinterView): (readonly [string, string])[] => [
+  ...supplies.map((supply, i): [string, string] => [
+    i === 0 ? say(language, "supplies.head") : "",
+    `${supplyName(language, supply.name)} · ${supplyLevelText(language, supply)}`,
+  ]),
+  ...paperLevels.map((tray, i): [string, string] => [
+    i === 0 ? say(language, "paper-level.head") : "",
+    `${trayName(language, tray.name, i)} · ${paperLevelText(language, tray)}`,
+  ]),
+];

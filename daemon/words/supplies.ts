@@ -6,6 +6,15 @@ const colors = ["black", "cyan", "magenta", "yellow"];
 const kinds = ["toner", "ink", "cartridge"];
 const plainWords = new Set([...colors, ...kinds]);
 
+/** "40 %", or what the printer says instead of a level. */
+export const supplyLevelText = (
+  language: Language,
+  { level, some, waste }: { readonly level?: number; readonly some?: true; readonly waste?: true },
+): string =>
+  level === undefined
+    ? fill(language, some ? (waste ? "supply.room" : "supply.some") : "supply.unknown", {})
+    : fill(language, "supply.level", { level });
+
 /** "Black toner cartridge" → "toner noir"; "Canon GPR-55 Black" stays. */
 export function supplyName(language: Language, name: string): string {
   if (name.trim() === "") return fill(language, "supply.unnamed", {});

@@ -31,11 +31,17 @@ const supplies = [
   integer("marker-levels", 64, -2, -3, 0, 37, 95),
   integer("marker-low-levels", 10, 10, 10, 10, 10, -1),
   integer("marker-high-levels", 100, 100, 100, 100, 100, 90),
+  attribute(
+    "printer-input-tray",
+    tags.octetString,
+    Buffer.from("maxcapacity=500;level=350;unit=sheets;name=Cassette 1;"),
+    ...["level=-3;", "level=0;name=Bypass;", "level=-1;name=Roll;"].map((tray) => Buffer.from(tray)),
+  ),
 ];
 const shared = sharedHall({ printer: { supplies } });
 const consoleOn = sharedConsole(shared);
 
-test("toner and ink are shown with their level, what ends is said in a word and on the first page", { skip, timeout }, async () => {
+test("toner, ink and paper are shown with their level, what ends is said in a word and on the first page", { skip, timeout }, async () => {
   const { page, picture, accessible } = await consoleOn();
   const finding = page.getByText("hall : à remplacer bientôt");
   await finding.waitFor();
@@ -53,6 +59,8 @@ test("toner and ink are shown with their level, what ends is said in a word and 
     "bientôt plein95 %",
   ])
     assert.ok(said.includes(words), `${words}: ${said}`);
+  const paper = ((await page.getByRole("region", { name: "Papier" }).textContent()) ?? "").replaceAll(/\s/g, " ");
+  assert.equal(paper, "PapierCassette 170 %, environ 350 feuillesBac 2niveau inconnu, pas videBypassvideRollniveau non mesuré");
   await picture("admin-printer-supplies");
   await accessible();
   await page.getByRole("button", { name: "Fermer" }).click();

@@ -1,5 +1,5 @@
 // Runs a printer's SNMP agent: Debian's own snmpd, which answers this machine alone, with the Printer MIB of a printer that a test makes
-// up.
+// up. Trays follow RFC 3805 and the walks that LibreNMS keeps of real printers; Brother's records follow those of bieniu/brother.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtemp, rename, rm, writeFile } from "node:fs/promises";
@@ -27,6 +27,16 @@ export interface PlayedSupply {
   readonly waste?: boolean;
 }
 
+/** A row of prtInputTable. Real printers leave out any of its columns. */
+export interface PlayedTray {
+  readonly name?: string;
+  readonly description?: string;
+  /** 8 sheets, 19 percent, 4 micrometres. */
+  readonly unit?: number;
+  readonly capacity?: number;
+  readonly level?: number;
+}
+
 export interface PlayedPrinter {
   readonly model?: string;
   /** sysLocation */
@@ -38,6 +48,9 @@ export interface PlayedPrinter {
   /** hrPrinterDetectedErrorState, in hexadecimal. */
   readonly errors?: string;
   readonly supplies?: readonly PlayedSupply[];
+  readonly trays?: readonly PlayedTray[];
+  /** Brother's maintenance records, in hexadecimal with spaces; served where the agent is started with some. */
+  readonly brotherRecords?: string;
   readonly count?: number;
   /** Counted as HP does; only what it is started with counts. */
   readonly color?: number;
@@ -61,6 +74,7 @@ export interface SnmpAgent {
 const [host, printer] = ["1.3.6.1.2.1.25.3", "1.3.6.1.2.1.43"];
 
 const hp = "1.3.6.1.4.1.11.2.3.9";
+const brother = "1.3.6.1.4.1.2435";
 
 export function mibOf(played: PlayedPrinter): Record<string, MibValue> {
   const {
@@ -96,6 +110,16 @@ export function mibOf(played: PlayedPrinter): Record<string, MibValue> {
     mib[row(2)] = ["integer", severity];
     mib[row(7)] = ["integer", code];
     mib[row(8)] = ["string", description];
+  });
+  if (played.brotherRecords !== undefined) mib[`${brother}.2.3.9.4.2.1.5.5.8.0`] = ["octet", played.brotherRecords];
+  return { ...mib, ...trayRows(played.trays ?? []) };
+}
+
+function trayRows(trays: readonly PlayedTray[]): Record<string, MibValue> {
+  const mib: Record<string, MibValue> = {};
+  trays.forEach(({ unit, capacity, level, name, description }, i) => {
+    for (const [column, value] of Object.entries({ 8: unit, 9: capacity, 10: level, 13: name, 18: description }))
+      if (value !== undefined) mib[`${printer}.8.2.1.${column}.1.${i + 1}`] = [typeof value === "number" ? "integer" : "string", value];
   });
   return mib;
 }
@@ -134,6 +158,7 @@ export async function startSnmpAgent(
   const settings = join(directory, "agent.conf");
   const lines = [`sysLocation ${first.place ?? ""}`, `pass_persist -p 1 .1.3.6.1.2.1 ${program}`];
   if (first.color !== undefined) lines.push(`sysObjectID .${hp}.1`, `override .${hp}.4.2.1.4.1.2.7.0 counter ${first.color}`);
+  if (first.brotherRecords !== undefined) lines.push(`pass_persist -p 1 .${brother} ${program}`);
   const admit = (readers: typeof who): Promise<void> =>
     writeFile(
       settings,

@@ -11,7 +11,7 @@ import { useWords } from "../shared/words.tsx";
 import { Facts } from "./facts.tsx";
 import { isMute } from "./mute-printer.tsx";
 import { PrinterCode } from "./printer-code.tsx";
-import { Supplies } from "./supplies.tsx";
+import { PaperLevels, Supplies } from "./supplies.tsx";
 import { useWordOfPrinter } from "./printer-words.ts";
 
 export function PrinterActs({ printer, gone }: { readonly printer: PrinterView; readonly gone: () => void }) {
@@ -49,6 +49,7 @@ export function PrinterActs({ printer, gone }: { readonly printer: PrinterView; 
       {testPage.data && <Text role="status">{say("test-page.printed", { name })}</Text>}
       {again.data && !again.data.reached && <Text role="status">{again.data.sentence}</Text>}
       <Supplies supplies={printer.supplies} />
+      <PaperLevels trays={printer.paperLevels} />
       <PrinterCode name={name} />
       <ProblemNotice error={again.error ?? calibrate.error ?? testPage.error ?? remove.error} />
     </Stack>

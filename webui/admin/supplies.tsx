@@ -1,7 +1,8 @@
-// Toner, ink and waste box of a printer: a bar for each, its level in figures, and a word for low ones.
+// Toner, ink, waste box and paper of a printer: a bar for each, its level in figures, and a word for low ones.
 import { Group, Stack, Text, Title } from "@mantine/core";
 import type { PrinterView, SupplyView } from "../../daemon/api/contract/printing.ts";
-import { supplyName } from "../../daemon/words/supplies.ts";
+import { paperLevelText, trayName } from "../../daemon/words/paper-levels.ts";
+import { supplyLevelText, supplyName } from "../../daemon/words/supplies.ts";
 import { State } from "../shared/states.tsx";
 import { useWords, type Words } from "../shared/words.tsx";
 import classes from "./supplies.module.css";
@@ -37,21 +38,49 @@ function One({ supply }: { readonly supply: SupplyView }) {
         <Group gap="xs" wrap="nowrap">
           {low && <State tone="waiting">{say(waste ? "supply.nearly-full" : level === 0 ? "supply.empty" : "supply.low")}</State>}
           <Text className="figures" {...(level === undefined ? { c: "dimmed", size: "sm" } : {})} ta="right">
-            {levelOf(say, supply)}
+            {supplyLevelText(language, supply)}
           </Text>
         </Group>
       </Group>
-      {level !== undefined && (
-        <div className={classes.bar} aria-hidden>
-          <div className={classes.full} style={{ width: `${level}%`, background: inkOf(colors) }} />
-        </div>
-      )}
+      {level !== undefined && <Bar level={level} colors={colors} />}
     </div>
   );
 }
 
-const levelOf = (say: Words["say"], { level, some, waste }: SupplyView): string =>
-  level !== undefined ? say("supply.level", { level }) : say(some ? (waste ? "supply.room" : "supply.some") : "supply.unknown");
+const Bar = ({ level, colors }: { readonly level: number; readonly colors: readonly string[] }) => (
+  <div className={classes.bar} aria-hidden>
+    <div className={classes.full} style={{ width: `${level}%`, background: inkOf(colors) }} />
+  </div>
+);
+
+/** Section with a bar for each tray of a printer; nothing where it reports none. */
+export function PaperLevels({ trays = [] }: { readonly trays: PrinterView["paperLevels"] }) {
+  const { say, language } = useWords();
+  if (trays.length === 0) return null;
+  return (
+    <section aria-label={say("paper-level.head")}>
+      <Title order={3} size="h5" mb="xs">
+        {say("paper-level.head")}
+      </Title>
+      <Stack gap="xs">
+        {trays.map((tray, i) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: some printers do not name their trays
+          <div key={i}>
+            <Group justify="space-between" wrap="nowrap" gap="sm">
+              <Text dir="auto" style={{ overflowWrap: "anywhere" }}>
+                {trayName(language, tray.name, i)}
+              </Text>
+              <Text className="figures" {...(tray.level === undefined ? { c: "dimmed", size: "sm" } : {})} ta="right">
+                {paperLevelText(language, tray)}
+              </Text>
+            </Group>
+            {tray.level !== undefined && <Bar level={tray.level} colors={[]} />}
+          </div>
+        ))}
+      </Stack>
+    </section>
+  );
+}
 
 /** Side by side where a cartridge holds several. */
 const inkOf = (colors: readonly string[]): string =>
@@ -60,8 +89,8 @@ const inkOf = (colors: readonly string[]): string =>
     : `linear-gradient(to bottom, ${colors.map((color, i) => `${color} ${(100 * i) / colors.length}% ${(100 * (i + 1)) / colors.length}%`).join(", ")})`;
 
 /** Writes all supplies of a printer as one text, for the filter and the file of a list. */
-export const suppliesText = ({ say, language }: Pick<Words, "say" | "language">, { supplies }: PrinterView): string =>
-  supplies.map((supply) => `${supplyName(language, supply.name)} ${levelOf(say, supply)}`).join(", ");
+export const suppliesText = ({ language }: Pick<Words, "language">, { supplies }: PrinterView): string =>
+  supplies.map((supply) => `${supplyName(language, supply.name)} ${supplyLevelText(language, supply)}`).join(", ");
 
 /** The one that ends first; undefined where none has a level. */
 export const lowestOf = ({ supplies }: PrinterView): SupplyView | undefined =>

@@ -1,5 +1,6 @@
 // Printers, queues, prices and terminals as the operator sets them up.
 import { z } from "zod";
+import { paperStates } from "../../domain/paper-level.ts";
 import { hours } from "./limits.ts";
 import { isOneSite } from "./networks.ts";
 import { routes } from "./route.ts";
@@ -30,6 +31,14 @@ const supply = z.object({
   colors: z.array(z.string()),
 });
 export type SupplyView = z.output<typeof supply>;
+
+/** Paper in a tray, as the printer reports it. */
+const paperLevel = z.object({
+  name: z.string(),
+  state: z.enum(paperStates).describe("some: not empty; other: the tray has no level to report"),
+  level: z.int().min(0).max(100).exactOptional().describe("percent"),
+  sheets: z.int().exactOptional(),
+});
 
 const authentication = z.enum(["sha256", "sha1", "md5"]);
 
@@ -76,6 +85,8 @@ export const printerView = z
     state: z.enum(["idle", "processing", "stopped", "unreachable", "unknown"]),
     reasons: z.array(z.string()),
     supplies: z.array(supply),
+    /** Absent where it reports no trays. */
+    paperLevels: z.array(paperLevel).exactOptional(),
   })
   .meta({ id: "Printer" });
 export type PrinterView = z.output<typeof printerView>;

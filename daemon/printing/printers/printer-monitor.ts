@@ -1,8 +1,10 @@
 // Printers of this box: the driver for each address, their last known state, and regular polling.
 import type { Accounting } from "../../accounting.ts";
+import { defined } from "../../domain/defined.ts";
 import type { CountingProfile } from "../../domain/evidence.ts";
 import type { BoxId, PrinterName, ReservationId } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/ledger.ts";
+import type { PaperLevel } from "../../domain/paper-level.ts";
 import { type Capabilities, deviceOf, type Printer, type SnmpReader, type Supply } from "../../domain/printing.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { authorityOf } from "../../ipp/protocol/client.ts";
@@ -24,6 +26,8 @@ export interface PrinterCondition {
   readonly reasons: readonly string[];
   /** Supplies as the printer last reported them; absent: never. */
   readonly supplies?: readonly Supply[];
+  /** Paper in its trays, likewise. */
+  readonly paperLevels?: readonly PaperLevel[];
   /** Reason why its SNMP agent does not answer the box. */
   readonly snmp?: PrinterTrouble;
 }
@@ -173,9 +177,10 @@ export class PrinterMonitor {
   /** A job's news, and silence, say nothing of its toner: what was heard of that stays. */
   #stands(told: PrinterCondition): void {
     const before = this.condition(told.name);
-    const now = { ...(before.supplies ? { supplies: before.supplies } : {}), ...told };
+    const now = { ...defined({ supplies: before.supplies, paperLevels: before.paperLevels }), ...told };
     this.#conditions.set(told.name, now);
-    const sameSupplies = JSON.stringify([now.supplies, now.snmp]) === JSON.stringify([before.supplies, before.snmp]);
+    const sameSupplies =
+      JSON.stringify([now.supplies, now.paperLevels, now.snmp]) === JSON.stringify([before.supplies, before.paperLevels, before.snmp]);
     if (now.state === before.state && now.reasons.join() === before.reasons.join() && sameSupplies) return;
     for (const changed of this.#followers) changed();
   }

@@ -94,6 +94,8 @@ export const frenchNotes: Readonly<Record<string, string>> = {
   "site where it stands; empty: none": "site où elle se trouve ; vide : aucun",
   "groups of printers that it is in, to which access rights apply": "ses groupes d'imprimantes, auxquels les droits s'appliquent",
   "name for people; empty: the one of its address": "nom affiché ; vide : celui de son adresse",
+  percent: "pour cent",
+  "some: not empty; other: the tray has no level to report": "some : pas vide ; other : le bac ne mesure pas de niveau",
   "permille of the price of A4": "pour mille du prix de l'A4",
   "permille of the price, by group": "pour mille du prix, par groupe",
   "A sentence for people, in the caller's language": "Une phrase pour les gens, dans la langue de qui appelle",

@@ -2,6 +2,7 @@
 import type { Ticket } from "../../../domain/document.ts";
 import type { Evidence, ExpectedPages } from "../../../domain/evidence.ts";
 import type { ReservationId } from "../../../domain/ids.ts";
+import type { PaperLevel } from "../../../domain/paper-level.ts";
 import type { Capabilities, LifeCount, Supply } from "../../../domain/printing.ts";
 import type { PrinterTrouble } from "../../../runtime/faults.ts";
 
@@ -11,6 +12,8 @@ export interface PrinterStatus {
   readonly reasons: readonly string[];
   /** Absent where it tells of none. */
   readonly supplies?: readonly Supply[];
+  /** How full its trays are; absent where it does not say. */
+  readonly paperLevels?: readonly PaperLevel[];
   /** Paper that lies in it; absent where it does not say. */
   readonly mediaReady?: readonly string[];
   /** Absent where it tells none, or is printing for this box. */

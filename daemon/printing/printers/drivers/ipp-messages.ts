@@ -28,7 +28,7 @@ import { jobStates, operations, printerStates } from "../../../ipp/protocol/code
 import { type Attribute, type Group, type Message, type Resolution, tags } from "../../../ipp/protocol/message.ts";
 import type { PrinterStatus, PrintOrder } from "./contract.ts";
 import { optionAttributes, readOptions } from "./ipp-options.ts";
-import { readSupplies, supplyWords } from "./ipp-supplies.ts";
+import { readPaperLevels, readSupplies, supplyWords } from "./ipp-supplies.ts";
 import { cut, printable } from "./printer-text.ts";
 import { pricedAttributes, ticketAttributes } from "./ticket.ts";
 
@@ -267,7 +267,7 @@ export function readStatus(answer: Message): PrinterStatus | undefined {
   const state = Object.entries(printerStates).find(([, each]) => each === number)?.[0] as PrinterStatus["state"] | undefined;
   const { mediaReady } = mediaInside(from);
   const reasons = keywords(from, "printer-state-reasons", mostReasons);
-  return state && { state, reasons, supplies: readSupplies(answer), ...(mediaReady ? { mediaReady } : {}) };
+  return state && { state, reasons, supplies: readSupplies(answer), ...readPaperLevels(answer), ...(mediaReady ? { mediaReady } : {}) };
 }
 
 /** Ways to turn the back of a sheet, in the order of Apple's DM1 to DM4. */

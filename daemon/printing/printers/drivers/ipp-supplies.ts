@@ -1,8 +1,10 @@
 // Reads toner, ink and waste boxes of an IPP printer: the marker-… lists (CUPS, and most printers since), else printer-supply (PWG 5100.13
-// §5.6.37). Pure.
+// §5.6.37); and its paper from printer-input-tray. Pure.
+import type { PaperLevel } from "../../../domain/paper-level.ts";
 import type { Supply } from "../../../domain/printing.ts";
 import { find, groupOf, plainText } from "../../../ipp/protocol/build.ts";
 import { type Group, type Message, tags, type Value } from "../../../ipp/protocol/message.ts";
+import { maxTrays, paperLevelsOf } from "./paper-level.ts";
 import { mostSupplies, namedColors, supplyOf } from "./supply.ts";
 
 /** Attributes requested beside the state. */
@@ -15,6 +17,7 @@ export const supplyWords = [
   "marker-high-levels",
   "printer-supply",
   "printer-supply-description",
+  "printer-input-tray",
 ] as const;
 
 /** PWG 5100.13: an octetString has at most 1023 octets. */
@@ -53,13 +56,8 @@ function fromSupplies(from: Group | undefined): Supply[] {
   const values = valuesOf(from, "printer-supply");
   const described = valuesOf(from, "printer-supply-description");
   return values.slice(0, mostSupplies).map((value, i) => {
-    const told = new Map(
-      textIn(value)
-        .split(";")
-        .map((part) => part.split("=", 2) as [string, string?])
-        .map(([key, word = ""]) => [key.trim().toLowerCase(), word.trim()]),
-    );
-    const number = (key: string): number | undefined => (/^-?\d{1,9}$/.test(told.get(key) ?? "") ? Number(told.get(key)) : undefined);
+    const told = fieldsIn(value);
+    const number = (key: string): number | undefined => integerIn(told.get(key));
     const [level, most] = [number("level"), number("maxcapacity")];
     const share = (each: number | undefined): number | undefined => {
       if (each === undefined || each < 0 || told.get("unit") === "percent") return each;
@@ -77,6 +75,31 @@ function fromSupplies(from: Group | undefined): Supply[] {
   });
 }
 
+/** Reads the trays, each such as `type=sheetFeedManual;maxcapacity=50;level=-3;status=0;name=manual;`; nothing where it lists none. */
+export function readPaperLevels(answer: Message): { readonly paperLevels?: readonly PaperLevel[] } {
+  const trays = valuesOf(groupOf(answer, tags.printer), "printer-input-tray").slice(0, maxTrays).map(fieldsIn);
+  const paperLevels = paperLevelsOf(
+    trays
+      .filter((fields) => fields.has("name") || fields.has("level"))
+      .map((fields) => ({
+        name: fields.get("name") ?? "",
+        level: integerIn(fields.get("level")),
+        capacity: integerIn(fields.get("maxcapacity")),
+        unit: (["sheets", "percent"] as const).find((unit) => unit === fields.get("unit")),
+      })),
+  );
+  return paperLevels.length > 0 ? { paperLevels } : {};
+}
+
+const fieldsIn = (value: Value): ReadonlyMap<string, string> =>
+  new Map(
+    textIn(value)
+      .split(";")
+      .map((part) => part.split("=", 2) as [string, string?])
+      .map(([key, word = ""]) => [key.trim().toLowerCase(), word.trim()]),
+  );
+
+const integerIn = (text = ""): number | undefined => (/^-?\d{1,9}$/.test(text) ? Number(text) : undefined);
 const valuesOf = (from: Group | undefined, name: string): readonly Value[] => find(from, name)?.values ?? [];
 const numberIn = ({ value }: Value): number | undefined => (typeof value === "number" ? value : undefined);
 

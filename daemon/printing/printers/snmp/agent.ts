@@ -3,7 +3,16 @@ import type { LifeCount } from "../../../domain/printing.ts";
 import { isFault, type PrinterTrouble } from "../../../runtime/faults.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { type SnmpDeps, SnmpLine } from "./line.ts";
-import { readCondition, readCounters, readMeter, readMoment, type SnmpCondition, type SnmpMoment } from "./reader.ts";
+import {
+  type Levels,
+  readComplement,
+  readCondition,
+  readCounters,
+  readMoment,
+  type SnmpComplement,
+  type SnmpCondition,
+  type SnmpMoment,
+} from "./reader.ts";
 import { SnmpSession } from "./session.ts";
 import type { SnmpUser } from "./user.ts";
 
@@ -44,8 +53,8 @@ export class Agent {
   }
 
   /** undefined, as in the next two: it does not answer, or not as a printer does. */
-  condition(signal: AbortSignal): Promise<SnmpCondition | undefined> {
-    return this.#ask(readCondition, conditionMs, signal);
+  condition(known: Pick<Levels, "paperLevels">, signal: AbortSignal): Promise<SnmpCondition | undefined> {
+    return this.#ask((line) => readCondition(line, known), conditionMs, signal);
   }
 
   /** State and counters of the printer. */
@@ -57,9 +66,9 @@ export class Agent {
     return this.#ask(readCounters, countMs, signal);
   }
 
-  /** Life count with its colours, when no user waits. */
-  meter(signal: AbortSignal): Promise<LifeCount | undefined> {
-    return this.#ask(readMeter, conditionMs, signal);
+  /** Life count with its colours, and the levels that the driver lacks, when no user waits. */
+  complement(known: Levels, signal: AbortSignal): Promise<SnmpComplement | undefined> {
+    return this.#ask((line) => readComplement(line, known), conditionMs, signal);
   }
 
   async #ask<T>(read: (line: SnmpLine) => Promise<T | undefined>, limitMs: number, signal?: AbortSignal): Promise<T | undefined> {

@@ -1,4 +1,5 @@
 // Adds a printer's SNMP agent to its driver: reports what the driver cannot tell, and never contradicts it.
+import { defined } from "../../../domain/defined.ts";
 import type { Evidence } from "../../../domain/evidence.ts";
 import type { LifeCount } from "../../../domain/printing.ts";
 import type { JobWatcher, PrinterDevice, PrinterStatus, PrintOrder } from "../drivers/contract.ts";
@@ -17,8 +18,12 @@ export interface SnmpCompanion {
 export function besideSnmp(device: PrinterDevice, { host, tellsState }: SnmpCompanion, deps: AgentDeps): PrinterDevice {
   const pages = new Pages(device, new Agent(host, deps), deps);
   const completed = async (told: PrinterStatus, signal: AbortSignal): Promise<PrinterStatus> => {
-    if (told.supplies !== undefined && told.supplies.length > 0) return { ...told, ...pages.between(await pages.agent.meter(signal)) };
-    const heard = await pages.agent.condition(signal);
+    const { supplies = [] } = told;
+    if (supplies.length > 0) {
+      const { count, ...levels } = (await pages.agent.complement({ ...told, supplies }, signal)) ?? {};
+      return { ...told, ...levels, ...pages.between(count) };
+    }
+    const heard = await pages.agent.condition(told, signal);
     return heard === undefined ? told : { ...complete(told, heard, tellsState), ...pages.between(heard.count) };
   };
   return {
@@ -40,9 +45,9 @@ export function besideSnmp(device: PrinterDevice, { host, tellsState }: SnmpComp
   };
 }
 
-function complete(told: PrinterStatus, { state, reasons, supplies }: SnmpCondition, tellsState: boolean): PrinterStatus {
+function complete(told: PrinterStatus, { state, reasons, supplies, paperLevels }: SnmpCondition, tellsState: boolean): PrinterStatus {
   const isSure = tellsState || told.state !== "idle" || told.reasons.length > 0;
-  return { ...(isSure ? told : { state, reasons }), supplies };
+  return { ...(isSure ? told : { state, reasons }), supplies, ...defined({ paperLevels }) };
 }
 
 /** Follows the life count around the jobs of this box. */

@@ -1,5 +1,7 @@
 // Reads the Printer MIB (RFC 3805) and the Host Resources MIB (RFC 2790) by their columns. Pure.
+import type { PaperLevel } from "../../../domain/paper-level.ts";
 import type { LifeCount, Supply } from "../../../domain/printing.ts";
+import { paperLevelsOf, type ReportedTray } from "../drivers/paper-level.ts";
 import { cut, printable } from "../drivers/printer-text.ts";
 import { namedColors, supplyOf } from "../drivers/supply.ts";
 import type { Value } from "./ber.ts";
@@ -26,6 +28,8 @@ export const columns = {
   supplies: [3, 4, 6, 8, 9].map((column) => `${supplies}.${column}`),
   /** prtMarkerColorantValue */
   colorants: [`${colorants}.4`],
+  /** prtInputTable: CapacityUnit, MaxCapacity, CurrentLevel, Name, Description */
+  trays: [8, 9, 10, 13, 18].map((column) => `1.3.6.1.2.1.43.8.2.1.${column}`),
   /** SeverityLevel, Code, Description */
   alerts: [2, 7, 8].map((column) => `${alerts}.${column}`),
 } as const;
@@ -101,6 +105,22 @@ function shareOf(level: number, most: Value): number | undefined {
   if (level < 0) return level;
   return typeof most === "number" && most > 0 ? Math.min(100, Math.round((level * 100) / most)) : undefined;
 }
+
+/** PrtCapacityUnitTC; rolls are measured in lengths. */
+const capacityUnits: Readonly<Record<number, ReportedTray["unit"]>> = { 8: "sheets", 19: "percent" };
+
+/** Reads paper levels from the rows of the input trays' table. Kyocera names its trays in their description only. */
+export const readTrays = (rows: Rows): PaperLevel[] =>
+  paperLevelsOf(
+    [...rows]
+      .sort(([a], [b]) => a.localeCompare(b, "en", { numeric: true }))
+      .map(([, [unit, capacity, level, name, description]]) => ({
+        name: textIn(name, 63).trim() || textIn(description, 255),
+        level: typeof level === "number" ? level : undefined,
+        capacity: typeof capacity === "number" ? capacity : undefined,
+        unit: typeof unit === "number" ? capacityUnits[unit] : undefined,
+      })),
+  );
 
 /** prtMarkerCounterUnit; others count ink dots, lines or hours. */
 const units: Readonly<Record<number, LifeCount["unit"]>> = { 7: "impressions", 8: "sheets" };

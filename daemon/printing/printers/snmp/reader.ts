@@ -1,17 +1,28 @@
-// Reads one printer by SNMP: state, supplies and life count. undefined: the agent is not a printer's.
+// Reads one printer by SNMP: state, supplies, paper and life count. undefined: the agent is not a printer's.
 import { defined } from "../../../domain/defined.ts";
+import type { PaperLevel } from "../../../domain/paper-level.ts";
 import type { LifeCount, Supply } from "../../../domain/printing.ts";
+import { isFault } from "../../../runtime/faults.ts";
+import { hasKnownLevel, maxTrays } from "../drivers/paper-level.ts";
 import { mostSupplies } from "../drivers/supply.ts";
+import { brotherMaintenance, lacksTonerLevel, readBrotherLevels, withTonerLevels } from "./brother.ts";
 import type { SnmpLine } from "./line.ts";
-import { columns, type PrinterState, readAlerts, readLifeCount, readState, readSupplies } from "./mib.ts";
+import { columns, type PrinterState, readAlerts, readLifeCount, readState, readSupplies, readTrays } from "./mib.ts";
 
 export interface SnmpMoment extends PrinterState {
   /** Absent: it counts in no unit of ours. */
   readonly count?: LifeCount;
 }
 
-export interface SnmpCondition extends SnmpMoment {
+export interface Levels {
   readonly supplies: readonly Supply[];
+  readonly paperLevels?: readonly PaperLevel[];
+}
+
+export interface SnmpCondition extends SnmpMoment, Levels {}
+
+export interface SnmpComplement extends Levels {
+  readonly count?: LifeCount;
 }
 
 /** Limit of devices: beside its printer a machine may list disks, memory and network cards. */
@@ -25,7 +36,7 @@ export const readCounters = async (line: SnmpLine): Promise<LifeCount | undefine
   readLifeCount(await line.rows(columns.counters, mostMarkers));
 
 /** Reads the life count, with its colours where the printer's maker is known to count them. */
-export async function readMeter(line: SnmpLine): Promise<LifeCount | undefined> {
+async function readMeter(line: SnmpLine): Promise<LifeCount | undefined> {
   const count = await readCounters(line);
   const [maker] = count ? [...(await line.rows(columns.maker, 1)).values()].flat() : [];
   const profile = typeof maker === "string" ? profileOf(maker) : undefined;
@@ -43,8 +54,8 @@ export async function readMoment(line: SnmpLine): Promise<SnmpMoment | undefined
   return count === undefined ? state : { ...state, count };
 }
 
-/** Reads all that a printer's status shows: state, alerts, supplies and count. */
-export async function readCondition(line: SnmpLine): Promise<SnmpCondition | undefined> {
+/** Reads all that a printer's status shows: state, alerts, supplies, paper and count. `known`: what its driver reported. */
+export async function readCondition(line: SnmpLine, known?: Pick<Levels, "paperLevels">): Promise<SnmpCondition | undefined> {
   const moment = await readMoment(line);
   if (moment === undefined) return undefined;
   const supplies = await line.rows(columns.supplies, mostSupplies);
@@ -55,8 +66,30 @@ export async function readCondition(line: SnmpLine): Promise<SnmpCondition | und
     ...moment,
     ...defined({ count }),
     reasons: [...new Set([...moment.reasons, ...alerts])],
-    supplies: readSupplies(supplies, colorants),
+    ...(await completeLevels(line, { ...defined({ paperLevels: known?.paperLevels }), supplies: readSupplies(supplies, colorants) })),
   };
+}
+
+/** Reads what a driver that reports supplies leaves open: the life count, and the levels that it lacks. undefined: there is nothing. */
+export async function readComplement(line: SnmpLine, known: Levels): Promise<SnmpComplement | undefined> {
+  const count = await readMeter(line);
+  const levels = await completeLevels(line, known);
+  const isSame = levels.supplies === known.supplies && levels.paperLevels === known.paperLevels;
+  return count === undefined && isSame ? undefined : { ...levels, ...defined({ count }) };
+}
+
+/** Adds Brother's toner and the paper in trays. They are asked last: a slow agent that runs out of time loses only these. */
+async function completeLevels(line: SnmpLine, known: Levels): Promise<Levels> {
+  let { supplies, paperLevels } = known;
+  try {
+    const toner = readBrotherLevels(lacksTonerLevel(supplies) ? (await line.values([brotherMaintenance]))[0] : undefined);
+    if (toner.size > 0) supplies = withTonerLevels(supplies, toner);
+    const trays = hasKnownLevel(paperLevels) ? [] : readTrays(await line.rows(columns.trays, maxTrays));
+    if (hasKnownLevel(trays) || (trays.length > 0 && paperLevels === undefined)) paperLevels = trays;
+  } catch (error) {
+    if (!isFault(error)) throw error;
+  }
+  return { supplies, ...defined({ paperLevels }) };
 }
 
 interface VendorProfile {

@@ -4,11 +4,12 @@ import { test } from "node:test";
 import { attribute, group, integer, keyword, nameValue, setOf, text } from "../../../../../daemon/ipp/protocol/build.ts";
 import { decode, encode } from "../../../../../daemon/ipp/protocol/codec.ts";
 import { type Attribute, tags } from "../../../../../daemon/ipp/protocol/message.ts";
-import { readSupplies } from "../../../../../daemon/printing/printers/drivers/ipp-supplies.ts";
+import { readPaperLevels, readSupplies } from "../../../../../daemon/printing/printers/drivers/ipp-supplies.ts";
 
 /** Through the codec, as a printer's bytes come. */
-const read = (...attributes: readonly (Attribute | undefined)[]) =>
-  readSupplies(decode(encode({ version: [2, 0], code: 0, requestId: 1, groups: [group(tags.printer, attributes)] })).message);
+const answerWith = (attributes: readonly (Attribute | undefined)[]) =>
+  decode(encode({ version: [2, 0], code: 0, requestId: 1, groups: [group(tags.printer, attributes)] })).message;
+const read = (...attributes: readonly (Attribute | undefined)[]) => readSupplies(answerWith(attributes));
 const names = (...all: [string, ...string[]]) => attribute("marker-names", tags.name, ...all);
 const octets = (...all: [string, ...string[]]) =>
   attribute("printer-supply", tags.octetString, ...(all.map((each) => Buffer.from(each)) as [Buffer, ...Buffer[]]));
@@ -116,4 +117,26 @@ test("ten thousand markers with long names are cut, and what cannot be seen is l
   assert.ok(colors?.length === 4 && colors.every((color) => /^#[0-9a-f]{6}$/.test(color)));
   const endless = read(octets(`level=50;unit=percent;${"type=toner;".repeat(3_000)}`), text("printer-supply-description", "T"))[0];
   assert.deepEqual([endless?.name, endless?.level], ["T", 50]);
+});
+
+test("trays are read with their level or their code; the automatic choice and nonsense are no trays", () => {
+  const trays = [
+    "type=other;maxcapacity=500;level=-3;status=0;name=auto;",
+    "type=sheetFeedAutoRemovableTray;maxcapacity=200;level=50;status=0;name=Lower tray;unit=sheets;",
+    "type=sheetFeedAutoRemovableTray;maxcapacity=200;level=50;status=0;name=main",
+    "printer-input-tray[0] =type=sheetFeedManual;maxcapacity=-2;level=-2;status=0;name=rear;",
+    "type=sheetFeedManual;maxcapacity=50;level=0;name=bypass",
+    "maxcapacity=-1;level=-1;name=roll",
+    "level=-3",
+    "nonsense",
+  ].map((each) => Buffer.from(each)) as [Buffer, ...Buffer[]];
+  assert.deepEqual(readPaperLevels(answerWith([attribute("printer-input-tray", tags.octetString, ...trays)])).paperLevels, [
+    { name: "Lower tray", state: "measured", level: 25, sheets: 50 },
+    { name: "main", state: "measured", level: 25 },
+    { name: "rear", state: "unknown" },
+    { name: "bypass", state: "empty", level: 0 },
+    { name: "roll", state: "other" },
+    { name: "", state: "some" },
+  ]);
+  assert.deepEqual(readPaperLevels(answerWith([names("Black")])), {});
 });

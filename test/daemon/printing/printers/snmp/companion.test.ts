@@ -71,3 +71,65 @@ test("its life count is told between jobs, with the colours where its maker is k
   const told: PrinterStatus = { state: "idle", reasons: [], supplies: [{ name: "Noir", level: 3, colors: [] }] };
   assert.deepEqual(await askAll(told), { ...told, lifeCount });
 });
+
+test("paper in trays is read by its unit, and a code is never taken for a level", { skip }, async (t) => {
+  const { ask } = await agentOf(t, {
+    trays: [
+      { name: "AUTO", unit: 8, capacity: 250, level: -3 },
+      { description: "Cassette 1", unit: 8, capacity: 500, level: 350 },
+      { name: "Large", unit: 8, capacity: 3000, level: 4 },
+      { capacity: 550, level: 55 },
+      { name: "Roll", unit: 4, capacity: -2, level: 9000 },
+      { name: "Deck", unit: 19, capacity: -2, level: 40 },
+      { name: "Bypass", capacity: 100, level: 0 },
+      { name: "Lower", capacity: 250, level: -3 },
+      { name: "Rear", capacity: -2, level: -2 },
+      { name: "Slot", capacity: -1, level: -1 },
+    ],
+  });
+  const paperLevels = [
+    { name: "Cassette 1", state: "measured", level: 70, sheets: 350 },
+    { name: "Large", state: "measured", level: 1, sheets: 4 },
+    { name: "", state: "measured", level: 10 },
+    { name: "Roll", state: "some" },
+    { name: "Deck", state: "measured", level: 40 },
+    { name: "Bypass", state: "empty", level: 0 },
+    { name: "Lower", state: "some" },
+    { name: "Rear", state: "unknown" },
+    { name: "Slot", state: "other" },
+  ];
+  assert.deepEqual((await ask(idle)).paperLevels, paperLevels);
+  const byIpp = { ...idle, supplies: [{ name: "Noir", level: 3, colors: [] }] };
+  assert.deepEqual((await ask({ ...byIpp, paperLevels: [{ name: "main", state: "unknown" }] })).paperLevels, paperLevels);
+  const known = [{ name: "main", state: "some" }] as const;
+  for (const status of [idle, byIpp]) assert.deepEqual((await ask({ ...status, paperLevels: known })).paperLevels, known);
+});
+
+test("Brother's toner comes from its own records, also beside an IPP driver that knows no level", { skip }, async (t) => {
+  const supplies = [
+    { name: "Black Toner Cartridge", level: -3, most: -2 },
+    { name: "Cyan Toner Cartridge", level: -3, most: -2, color: "cyan" },
+    { name: "Black Drum Unit", level: -2 },
+  ];
+  // A status of one byte, the drum, black at 64 %, cyan at 7 %, and black again in steps of ten.
+  const brotherRecords = "31 01 01 01 41 01 04 00 00 22 60 6f 01 04 00 00 19 00 70 01 04 00 00 02 bc 81 01 04 00 00 00 46 ff";
+  const { agent, ask } = await agentOf(t, { supplies, brotherRecords });
+  const black = { level: 64, colors: ["#000000"] };
+  const cyan = { level: 7, low: true, colors: ["#00ffff"] };
+  assert.deepEqual((await ask(idle)).supplies, [
+    { name: "Black Toner Cartridge", ...black },
+    { name: "Cyan Toner Cartridge", ...cyan },
+    { name: "Black Drum Unit", colors: [] },
+  ]);
+  assert.deepEqual((await ask({ ...idle, supplies: [{ name: "BK", some: true, colors: ["#000000"] }] })).supplies, [
+    { name: "BK", ...black },
+    { name: "cyan cartridge", ...cyan },
+  ]);
+
+  const levelsBy = async (records: string) => {
+    await agent.play({ supplies, brotherRecords: records });
+    return (await ask(idle)).supplies?.map(({ level }) => level);
+  };
+  assert.deepEqual(await levelsBy("a1 01 02 05 14 a2 01 02 0f 14 ff"), [25, 75, undefined], "older inkjets count twentieths");
+  assert.deepEqual(await levelsBy("6f 01 04 ff ff ff ff a2 01 02 00 00 70 01 04 00 00"), [undefined, undefined, undefined]);
+});
