@@ -1,5 +1,6 @@
 // Pages of a document, the ticket by which a user wants them printed, and the impressions and sheets that result.
 import { assert } from "./bug.ts";
+import type { DriverSettings } from "./driver-file.ts";
 import { mediaSize, type PaperSize, type SizeClass } from "./paper.ts";
 import type { PrintOptions } from "./print-options.ts";
 
@@ -70,6 +71,8 @@ export interface DocumentFacts {
   readonly odd?: PaperSize;
   /** Counted without being drawn: what is charged by it is not verified. */
   readonly estimated?: true;
+  /** Absent: no driver wrote anything into it that matters. */
+  readonly driver?: DriverSettings;
   /** The engine that looked, such as "poppler" or "pdfium". */
   readonly engine: string;
 }

@@ -4,14 +4,14 @@ import type { DocumentFormat } from "../../domain/document.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { wideEncoding } from "./convert/text-encoding.ts";
 import { type DocumentStream, type StreamStart, peek } from "./document-stream.ts";
+import { type DocumentPiece, hasHeader, Splitter, startBytes } from "./driver-files/splitter.ts";
 import { likelyOfficeFormat, officeFormat } from "./office-archive.ts";
 import { officeFormatOf, readerOf } from "./text-kind.ts";
 
 /** PDF readers accept their magic anywhere in the first 1024 bytes (ISO 32000-1 annex H). */
 const pdfWithin = 1024;
 
-/** A driver's PJL before the document is seldom longer. */
-const lookedAt = 4096;
+const lookedAt = startBytes;
 
 /** Bytes searched in an archive: preview pictures come before the text of an office document; nothing else that is so large does. */
 const lookedAtInArchives = 1024 * 1024;
@@ -36,23 +36,31 @@ const magics: readonly (readonly [start: string, format: DocumentFormat])[] = [
 /** Kinds of HEIF with pictures in HEVC (ISO/IEC 23008-12 annex B), in the box `ftyp` at the start. */
 const heic = /^.{4}ftyp(?:hei[cxms]|hevc|mif1)/s;
 
-/** Each is what PJL calls it (HP, PJL Technical Reference Manual, ENTER). */
-const languages: Readonly<Record<string, DocumentFormat>> = {
-  PCL: "application/vnd.hp-PCL",
-  PCLXL: "application/vnd.hp-PCLXL",
-  POSTSCRIPT: "application/postscript",
-};
+/** PostScript behind empty lines or comments, and the languages of label printers (ZPL, EPL, TSPL), all of which look like text. */
+const latePostScript = /^(?:\xef\xbb\xbf)?(?:[\0\x04\s]|%[^!\r\n][^\r\n]*[\r\n])*%!PS/;
+const labelLanguage =
+  /^(?:\xef\xbb\xbf)?\s*(?:(?:\S*~[A-Z]{2}\S*\s*)?\^XA\s*[\^~]|N\r?\n(?:[qQSDZ]\w|[AB]\d+,\d+,)|SIZE [\d.]+(?: mm)?, ?[\d.]+(?: mm)?\s+GAP)/;
+
+/** Limit of a driver's header. The longest known have some tens of kB. */
+const maxHeaderBytes = 16 * 1024 * 1024;
+
+/** The first document behind a driver's header; undefined: it does not begin in these bytes. */
+function firstDocument(start: Uint8Array, isWhole: boolean): DocumentPiece | undefined {
+  const splitter = new Splitter();
+  return [...splitter.push(start), ...(isWhole ? splitter.end() : [])].find((piece) => piece.kind === "document");
+}
 
 /** Recognises a format by the start of a document; undefined: none that the box knows. */
 export function sniff(start: Uint8Array): DocumentFormat | undefined {
+  if (hasHeader(start)) return firstDocument(start, true)?.format;
   const head = Buffer.from(start.buffer, start.byteOffset, Math.min(start.length, lookedAt)).toString("latin1");
   const [, format] = magics.find(([magic]) => head.startsWith(magic)) ?? [];
   if (format) return format;
   if (head.slice(0, pdfWithin).includes("%PDF")) return "application/pdf";
   if (heic.test(head)) return "image/heic";
   if (head.startsWith(archive)) return officeFormat(start);
-  const [, language] = /^\x1b%-12345X.*?@PJL\s+ENTER\s+LANGUAGE\s*=\s*(\w+)/is.exec(head) ?? [];
-  if (language) return languages[language.toUpperCase()];
+  if (latePostScript.test(head)) return "application/postscript";
+  if (labelLanguage.test(head)) return undefined;
   const text = textOf(start);
   if (text === undefined) return undefined;
   return officeFormatOf(text) ?? (readerOf(text) === undefined ? "text/plain" : undefined);
@@ -91,10 +99,25 @@ export async function recognize(
   stream: DocumentStream,
   { format: declared, isPlainText }: DeclaredDocument = {},
 ): Promise<RecognizedDocument> {
-  const { start, first, document, close } = await peek(stream, declared ? 1 : lookedAt);
+  const { start, first, document, close } = await peek(stream, declared && !mayBeMisnamed.includes(declared) ? 1 : lookedAt);
+  if (hasHeader(start)) return { isEmpty: false, format: await behindHeader(first), document, close };
   const plain = isPlainText && textOf(start) !== undefined ? "text/plain" : undefined;
   const format = declared ?? sniff(start) ?? plain ?? (await inArchive(start, first)) ?? notPrinted(start);
   return { isEmpty: start.length === 0, format, document, close };
+}
+
+/** Print servers name a driver's file by one of these, whatever stands behind its header. */
+const mayBeMisnamed: readonly DocumentFormat[] = ["application/pdf", "application/postscript", "text/plain"];
+
+async function behindHeader(first: StreamStart["first"]): Promise<DocumentFormat | Refusal> {
+  for (let bytes = lookedAt; bytes <= maxHeaderBytes; bytes *= 4) {
+    const start = await first(bytes);
+    const isWhole = start.length < bytes;
+    const document = firstDocument(start, isWhole);
+    if (document) return document.format ?? refuse("document-format-not-supported");
+    if (isWhole) return refuse("document-empty");
+  }
+  return refuse("document-format-not-supported");
 }
 
 async function inArchive(start: Uint8Array, first: StreamStart["first"]): Promise<DocumentFormat | undefined> {

@@ -7,7 +7,7 @@ import type { Clock } from "../../../runtime/clock.ts";
 import { Fault } from "../../../runtime/faults.ts";
 import type { Random } from "../../../runtime/random.ts";
 import { type HeldDocument, holdDocument, memoryFiles } from "../inspect/held-document.ts";
-import { withoutCommands } from "../../printers/drivers/pjl-document.ts";
+import { withoutCommands } from "../driver-files/bare-document.ts";
 import { findMachine, type ConversionTools } from "./engines.ts";
 import { liesAcross, type GhostscriptRun, runsFor } from "./ghostscript.ts";
 import { input, runGhostscript } from "./ghostscript-run.ts";

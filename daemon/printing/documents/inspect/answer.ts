@@ -1,6 +1,9 @@
 // Checks an inspector's answer strictly: the inspector has read a stranger's document, which may have taken it over.
 import { defined } from "../../../domain/defined.ts";
 import { type DocumentFacts, mostCopies, type Page, type Sides, type SizeClass } from "../../../domain/document.ts";
+import { type DriverSettings, driverOptions, removedCommands } from "../../../domain/driver-file.ts";
+import { allFinishes } from "../../../domain/finishes.ts";
+import { isOptionName } from "../../../domain/print-options.ts";
 import { type PaperSize, sheets } from "../../../domain/paper.ts";
 import { type Refusal, type RefusalCode, refuse } from "../../../domain/refusal.ts";
 import { paperOf } from "../../printers/drivers/pjl-paper.ts";
@@ -43,7 +46,7 @@ export function parseAnswer(payload: Uint8Array, mostPages: number): Answer | un
 function parseFound(value: unknown, mostPages: number): DocumentFacts | Refusal | undefined {
   if (!isObject(value)) return undefined;
   if ("refused" in value) return refusals.has(value.refused) ? refuse(value.refused as RefusalCode, parseNumbers(value.with)) : undefined;
-  const { pages, copiesInside, sidesInside, mediaInside, across, odd, estimated, engine } = value;
+  const { pages, copiesInside, sidesInside, mediaInside, across, odd, estimated, driver, engine } = value;
   if (!Array.isArray(pages) || pages.length < 1 || pages.length > mostPages || !pages.every(isPage)) return undefined;
   if (!Number.isInteger(copiesInside) || Number(copiesInside) < 1 || Number(copiesInside) > mostCopies) return undefined;
   if (typeof engine !== "string" || engine.length > longestEngine) return undefined;
@@ -57,8 +60,28 @@ function parseFound(value: unknown, mostPages: number): DocumentFacts | Refusal 
     ...(across === true ? { across } : {}),
     ...(isSize(odd) ? { odd } : {}),
     ...(estimated === true ? { estimated } : {}),
+    ...(isObject(driver) ? { driver: parseDriver(driver, pages.length) } : {}),
     engine,
   };
+}
+
+function parseDriver(value: Record<string, unknown>, pages: number): DriverSettings {
+  const among = <T>(known: readonly T[], list: unknown): readonly T[] | undefined =>
+    Array.isArray(list) ? known.filter((each) => list.includes(each)) : undefined;
+  const flag = (name: keyof DriverSettings): true | undefined => value[name] === true || undefined;
+  const { paperType, blankBackEvery: length } = value;
+  return defined({
+    options: among(driverOptions, value["options"]),
+    removed: among(removedCommands, value["removed"]),
+    finishes: among(allFinishes, value["finishes"]),
+    paperType: typeof paperType === "string" && isOptionName(paperType) ? paperType : undefined,
+    gray: flag("gray"),
+    hasHeader: flag("hasHeader"),
+    needsServer: flag("needsServer"),
+    copiesInDocument: flag("copiesInDocument"),
+    copiesIncluded: flag("copiesIncluded"),
+    blankBackEvery: typeof length === "number" && length > 0 && length % 2 === 0 && pages % length === 0 ? length : undefined,
+  });
 }
 
 /** Facts of a refusal: numbers only, such as the page that is too large. */

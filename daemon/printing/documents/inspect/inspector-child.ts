@@ -4,14 +4,17 @@ import { once } from "node:events";
 import { readdirSync } from "node:fs";
 import { Socket } from "node:net";
 import { getPriority, setPriority } from "node:os";
-import { type DocumentFacts, type DocumentFormat, type DocumentCommands, printedAs } from "../../../domain/document.ts";
-import { mediaSize, sizeOfMedia } from "../../../domain/paper.ts";
+import { type DocumentFacts, type DocumentFormat, printedAs } from "../../../domain/document.ts";
+import { sizeOfMedia } from "../../../domain/paper.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { memoryBytes } from "../../../runtime/memory.ts";
 import { niceness, scratchFolder } from "../../../runtime/sandbox.ts";
-import { longestPrologue, wishesInComments, wishesInPjl } from "../convert/document-commands.ts";
 import type { PdfMakers } from "../convert/pdf-makers.ts";
 import { toPdf } from "../convert/to-pdf.ts";
+import { peek } from "../document-stream.ts";
+import { countedCopy, DriverFileReader, isDriverFile } from "../driver-files/file-reader.ts";
+import type { FileSettings } from "../driver-files/header-settings.ts";
+import { startBytes } from "../driver-files/splitter.ts";
 import type { Answer } from "./answer.ts";
 import { hidesPicture } from "./blank-pages.ts";
 import { createFrameReader, type Frame, frameHeader, jsonFrame, kinds, mostPayloadBytes } from "./frames.ts";
@@ -120,7 +123,10 @@ class InspectorProcess {
     bytes: FramedDocument,
   ): Promise<DocumentFacts | Refusal> {
     const directory = hasMemoryFiles(memoryFiles) ? memoryFiles : undefined;
-    const document = await holdDocument(bytes.chunks(), { mostBytes: settings.mostBytes, directory });
+    const { start, document: file } = await peek(bytes.chunks(), startBytes);
+    const driver = isDriverFile(begin.format, start) ? new DriverFileReader(begin.format) : undefined;
+    const counted = driver ? countedCopy(begin.format, file, driver) : file;
+    const document = await holdDocument(counted, { mostBytes: settings.mostBytes, directory });
     if (isRefusal(document)) return document;
     try {
       if (begin.picture !== undefined) return await this.#picture(document, settings, begin.picture);
@@ -136,10 +142,8 @@ class InspectorProcess {
         avoid: begin.avoid,
         trying: (engine) => this.#out.write(jsonFrame(kinds.trying, engine)),
       };
-      const start = document.slice(0, Math.min(document.length, longestPrologue));
-      const wishes = { ...(begin.format === "application/postscript" ? wishesInComments(start) : {}), ...wishesInPjl(start) };
-      if (printedAs(begin.format) !== begin.format || begin.pdf) return await this.#made(begin, document, makers, tools, wishes);
-      const found = withWishes(await inspectPdf(document, tools), wishes);
+      if (printedAs(begin.format) !== begin.format || begin.pdf) return await this.#made(begin, document, makers, tools, driver);
+      const { found } = await inspectWithDriver(document, tools, driver, {});
       if (begin.firstPage && !isRefusal(found)) await this.#firstPage(document, tools);
       return found;
     } finally {
@@ -153,13 +157,12 @@ class InspectorProcess {
     document: HeldDocument,
     makers: PdfMakers,
     tools: PdfTools,
-    before: DocumentCommands,
+    driver: DriverFileReader | undefined,
   ): Promise<DocumentFacts | Refusal> {
-    const { media = "", ...others } = before;
-    // A program draws on that paper where it names none, and then its pages have that size.
-    const paper = begin.format === "application/postscript" ? sizeOfMedia(media) : undefined;
-    let wishes = paper ? others : before;
-    const asks = (own: DocumentCommands): void => void (wishes = { ...wishes, ...own });
+    // A program draws on the header's paper where it names none, and then its pages have that size.
+    const paper = sizeOfMedia(driver?.media ?? "");
+    let requests: FileSettings = {};
+    const asks = (own: FileSettings): void => void (requests = own);
     const { mostBytes, mostPages, timeoutMs } = tools.settings;
     const limits = { mostBytes, mostPages, cpuSeconds: Math.ceil(timeoutMs / 2_000), asks, ...(paper ? { paper } : {}) };
     const pdf =
@@ -168,8 +171,7 @@ class InspectorProcess {
     if (readdirSync(scratchFolder).length > 0) this.#spent = true;
     if (isRefusal(pdf)) return pdf;
     try {
-      let white: readonly number[] = [];
-      const found = withWishes(await inspectPdf(pdf, { ...tools, blank: (pages) => (white = pages) }), wishes);
+      const { found, white } = await inspectWithDriver(pdf, tools, driver, requests);
       // Paid for, and nothing on the paper: the document waits instead.
       if (begin.format.startsWith("image/") && !isRefusal(found) && hidesPicture(pdf, white, tools.settings))
         return refuse("document-unreadable");
@@ -248,10 +250,16 @@ class InspectorProcess {
   }
 }
 
-function withWishes(found: DocumentFacts | Refusal, { copies = 1, sides, media }: DocumentCommands): DocumentFacts | Refusal {
-  if (isRefusal(found)) return found;
-  const isOther = media !== undefined && found.pages.some(({ size }) => size !== mediaSize(media));
-  return { ...found, copiesInside: copies, ...(sides ? { sidesInside: sides } : {}), ...(isOther ? { mediaInside: media } : {}) };
+/** Inspects a PDF, and adds what its driver asked for. `white`: numbers of the pages without ink. */
+async function inspectWithDriver(
+  pdf: HeldDocument,
+  tools: PdfTools,
+  driver: DriverFileReader | undefined,
+  requests: FileSettings,
+): Promise<{ found: DocumentFacts | Refusal; white: readonly number[] }> {
+  let white: readonly number[] = [];
+  const found = await inspectPdf(pdf, { ...tools, blank: (pages) => (white = pages) });
+  return { found: driver ? driver.describe(found, requests, white) : found, white };
 }
 
 /** The bytes of one document among the frames. */

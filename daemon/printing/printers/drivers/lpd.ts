@@ -20,7 +20,7 @@ import {
   receiveJob,
 } from "./lpd-messages.ts";
 import type { PjlAbilities } from "./pjl-abilities.ts";
-import { withoutCommands } from "./pjl-document.ts";
+import { withoutCommands } from "../../documents/driver-files/bare-document.ts";
 import { evidenceOf } from "./pjl-evidence.ts";
 import { closeJob, openJob } from "./pjl.ts";
 import { RawJob } from "./raw-job.ts";

@@ -7,7 +7,7 @@ import { Fault, isFault, type PrinterTrouble, unreachable } from "../../../runti
 import type { JobWatcher, PrinterDevice, PrintOrder, Progress } from "./contract.ts";
 import { tokenOf } from "./ipp-messages.ts";
 import type { PjlAbilities } from "./pjl-abilities.ts";
-import { withoutCommands } from "./pjl-document.ts";
+import { withoutCommands } from "../../documents/driver-files/bare-document.ts";
 import { evidenceOf } from "./pjl-evidence.ts";
 import { closeJob, openJob } from "./pjl.ts";
 import { RawJob } from "./raw-job.ts";

@@ -17,7 +17,7 @@ import {
 import type { Capabilities } from "../../../../../daemon/domain/printing.ts";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import { makeFirst } from "../../../../../daemon/printing/documents/convert/conversion-order.ts";
-import { wishesInComments, wishesInPjl } from "../../../../../daemon/printing/documents/convert/document-commands.ts";
+import { settingsInComments } from "../../../../../daemon/printing/documents/driver-files/postscript-run.ts";
 import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspection.ts";
 import { createPclDecoder } from "../../../../../daemon/printing/documents/inspect/pcl.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
@@ -30,25 +30,14 @@ import { conversionFor } from "./made.ts";
 const [a4, a3, letter] = ["iso_a4_210x297mm", "iso_a3_297x420mm", "na_letter_8.5x11in"] as const;
 const [exit, long, short] = ["\x1b%-12345X", "two-sided-long-edge", "two-sided-short-edge"] as const;
 
-test("PJL before a document says copies and sides, until another language begins", () => {
-  const said = (...lines: string[]) =>
-    wishesInPjl(Buffer.from(`${exit}@PJL JOB NAME="x"\r\n${lines.map((line) => `@PJL ${line}\r\n`).join("")}%PDF-1.4`));
-  assert.deepEqual(said("SET COPIES=2"), { copies: 2 });
-  assert.deepEqual(said("SET QTY=3", "SET COPIES=1", "SET DUPLEX=ON", "SET BINDING=SHORTEDGE"), { copies: 3, sides: short });
-  assert.deepEqual(said("SET DUPLEX = OFF", "ENTER LANGUAGE=PDF", "SET COPIES=9"), { sides: "one-sided" });
-  assert.deepEqual(said("SET PAPER=A3"), { media: a3 });
-  assert.deepEqual(said("SET PAPER=UNHEARDOF"), {});
-  assert.deepEqual(wishesInPjl(Buffer.from("%PDF-1.4\n@PJL SET COPIES=2\n")), {});
-});
-
 test("the first comments of PostScript say copies and sides", () => {
-  const said = (...lines: string[]) => wishesInComments(Buffer.from(`%!PS-Adobe-3.0\r\n${lines.join("\r\n")}\r\n`));
+  const said = (...lines: string[]) => settingsInComments(`%!PS-Adobe-3.0\r\n${lines.join("\r\n")}\r\n`);
   assert.deepEqual(said("%%Title: x", "%%Requirements: numcopies(3) collate duplex(tumble)"), { copies: 3, sides: short });
   assert.deepEqual(said("%%Requirements: color", "%%+ duplex", "%%EndComments"), { sides: long });
   assert.deepEqual(said("%%EndComments", "%%Requirements: duplex"), {});
   assert.deepEqual(said("", "%%Requirements: duplex"), {});
   assert.deepEqual(said("%%Title: %%Requirements: duplex"), {});
-  assert.deepEqual(wishesInComments(Buffer.from("%PDF-1.4\n%%Requirements: duplex\n")), {});
+  assert.deepEqual(settingsInComments("%PDF-1.4\n%%Requirements: duplex\n"), {});
 });
 
 const body = (setup: string): string => `%!PS-Adobe-3.0\n${setup}\nsave 72 72 100 100 rectfill showpage restore\n`;

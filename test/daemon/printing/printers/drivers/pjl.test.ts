@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { abilitiesOf } from "../../../../../daemon/printing/printers/drivers/pjl-abilities.ts";
 import { type PjlAnswer, PjlReader } from "../../../../../daemon/printing/printers/drivers/pjl-answers.ts";
 import { conditionOf } from "../../../../../daemon/printing/printers/drivers/pjl-conditions.ts";
-import { withoutCommands } from "../../../../../daemon/printing/printers/drivers/pjl-document.ts";
+import { withoutCommands } from "../../../../../daemon/printing/documents/driver-files/bare-document.ts";
 import { evidenceOf, hear, nothingHeard } from "../../../../../daemon/printing/printers/drivers/pjl-evidence.ts";
 import { quoted, uel } from "../../../../../daemon/printing/printers/drivers/pjl.ts";
 import { config, variables } from "../../../../fakes/pjl-printer-words.ts";

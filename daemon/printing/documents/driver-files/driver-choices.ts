@@ -1,0 +1,48 @@
+// Understands the names that makers give to options and their choices, in PJL and in the feature comments of PostScript. They are those of
+// the PPD files in Debian's openprinting-ppds. Pure.
+import type { Finish } from "../../../domain/finishes.ts";
+
+const switchedOff = /^(?:|0|FALSE|NO|OFF|NOTINSTALLED|[A-Z]+(?:OFF|NO|0)|[A-Z]*NONE)$/;
+const leftToPrinter = /^(?:ALL|AUTO\w*|NORMAL|PLAIN\w*|STANDARD\w*|ONLYONE|UN(?:KNOWN|SPECIFIED)|PRINTERS?|[A-Z]*(?:DEF|DEFAULT|SETTING))$/;
+
+/** Says whether a choice, in capitals, leaves the option to the printer or switches it off. */
+export function isDefaultChoice(choice: string): boolean {
+  const word = choice.replaceAll(/[\s_.-]/g, "");
+  return switchedOff.test(word) || leftToPrinter.test(word);
+}
+
+const staplePlaces: readonly (readonly [choice: RegExp, finish: Finish])[] = [
+  [/BOOKLET|SADDLE|^CENTERW$/, "saddle-stitch"],
+  [/^(?:LEFTTOP|UPPERLEFT|TOPLEFT|STAPLELEFT)/, "staple-top-left"],
+  [/^(?:RIGHTTOP|UPPERRIGHT|TOPRIGHT)/, "staple-top-right"],
+  [/^(?:LEFT2|LEFTW)/, "staple-dual-left"],
+  [/^(?:RIGHT2|RIGHTW)/, "staple-dual-right"],
+  [/^(?:TOP2|UPPERW)/, "staple-dual-top"],
+];
+
+/** Finds the finish that an option in capitals orders by a choice other than its default. */
+export function finishOfOption(name: string, choice: string): Finish | undefined {
+  // These say what is installed.
+  if (/^(?:OPT|KO)/.test(name)) return undefined;
+  if (/^(?:[A-Z]{0,3}STAPLER?|STAPLELOCATION|STAPLEOPTION|STAPLEJOB|STPL)$/.test(name) || (name === "FINISH" && choice === "STAPLE"))
+    return staplePlaces.find(([place]) => place.test(choice))?.[1] ?? "staple";
+  if (/^(?:[A-Z]{0,3}(?:HOLE)?PUNCH|PUNC)$/.test(name)) return "punch";
+  return /^(?:[A-Z]{0,2}FOLD(?:ING)?|RIFOLDTYPE)$/.test(name) ? "fold" : undefined;
+}
+
+const paperTypes: readonly (readonly [choice: RegExp, paperType: string])[] = [
+  [/LETTERHEAD/, "stationery-letterhead"],
+  [/PREPRINTED/, "stationery-preprinted"],
+  [/PREPUNCHED/, "stationery-prepunched"],
+  [/CARD/, "cardstock"],
+  [/LABEL/, "labels"],
+  [/^ENV/, "envelope"],
+  [/TRANSPAREN|^OHP/, "transparency"],
+  [/GLOSS|PHOTO/, "photographic-glossy"],
+  [/THICK|HEAVY/, "stationery-heavyweight"],
+  [/^COLOU?R/, "stationery-colored"],
+  [/COATED/, "stationery-coated"],
+];
+
+/** IPP's keyword for a maker's name of a paper type, in capitals; undefined where it has none. */
+export const paperTypeOf = (choice: string): string | undefined => paperTypes.find(([name]) => name.test(choice))?.[1];
