@@ -1,6 +1,7 @@
 // Takes jobs from machines without IPP: over the same service and limits as IPP, with a name as the only evidence of their sender. The
 // spool records the owner of a job at once, so a document that LPD brings before its control file waits in a sealed file without a name.
 import { type DocumentFormat, mostCopies, plainTicket } from "../domain/document.ts";
+import type { JobId } from "../domain/ids.ts";
 import type { JobSource } from "../domain/job.ts";
 import { isRefusal, refuse } from "../domain/refusal.ts";
 import type { Queue } from "../domain/printing.ts";
@@ -9,8 +10,9 @@ import type { PrintService } from "../ipp/server/print-service.ts";
 import { offerOf } from "../ipp/server/queue-offer.ts";
 import { clean } from "../ipp/server/ipp-context.ts";
 import { senderOf } from "../ipp/server/sender.ts";
-import { type ControlFile, queueText } from "../lpd/codec.ts";
+import { queueText } from "../lpd/codec.ts";
 import type { LpdService } from "../lpd/conversation.ts";
+import type { LpdDocument } from "../lpd/received-job.ts";
 import { Scratch } from "../printing/documents/convert/scratch.ts";
 import { recognize } from "../printing/documents/sniff.ts";
 import { isFault } from "../runtime/faults.ts";
@@ -42,11 +44,11 @@ export function legacyJobs({ service, directory, maxDocumentBytes, keepFreeBytes
 
   const submit = async (
     queue: Queue | undefined,
-    { source = "lpd", ...said }: ControlFile & { readonly source?: JobSource },
+    { source = "lpd", partOf, ...said }: LpdDocument & { readonly source?: JobSource },
     bytes: AsyncIterable<Uint8Array>,
     address: string,
-  ): Promise<boolean> => {
-    if (queue === undefined) return false;
+  ): Promise<JobId | undefined> => {
+    if (queue === undefined) return undefined;
     const named = clean(said.user).slice(0, longestName);
     const submission = {
       queue,
@@ -55,11 +57,12 @@ export function legacyJobs({ service, directory, maxDocumentBytes, keepFreeBytes
       ticket: { ...plainTicket, copies: Math.min(mostCopies, Math.max(1, said.copies)) },
       heldByClient: false,
       source,
+      ...(partOf ? { partOf } : {}),
     };
     const { isEmpty, format, document, close } = await recognize(bytes);
     try {
       // An empty connection is a port scan.
-      if (isEmpty) return false;
+      if (isEmpty) return undefined;
       const known = isRefusal(format) || takes(queue, format) ? format : refuse("document-format-not-supported");
       if (isRefusal(known)) service.notTaken(submission, known);
       const outcome = isRefusal(known) ? known : await service.submit(submission, known, document);
@@ -70,11 +73,11 @@ export function legacyJobs({ service, directory, maxDocumentBytes, keepFreeBytes
           format: isRefusal(format) ? undefined : format,
           refused: outcome.refused,
         });
-      return !isRefusal(outcome);
+      return isRefusal(outcome) ? undefined : outcome.id;
     } catch (error) {
       if (!isFault(error)) throw error;
       log.warn("a document could not be taken", { queue: queue.name, address, error });
-      return false;
+      return undefined;
     } finally {
       close();
     }
@@ -91,8 +94,9 @@ export function legacyJobs({ service, directory, maxDocumentBytes, keepFreeBytes
       return queue !== undefined && !queue.closed;
     },
     submit: (name, said, document, address) => submit(queueOf(name), said, document, address),
-    submitBare: (document, address) =>
-      submit(service.ask({ name: "default-queue" }), { user: "", title: "", copies: 1, source: "socket" }, document, address),
+    submitBare: async (document, address) =>
+      (await submit(service.ask({ name: "default-queue" }), { user: "", title: "", copies: 1, source: "socket" }, document, address)) !==
+      undefined,
     async keep(document, bytes) {
       if (bytes > maxDocumentBytes) return undefined;
       const kept = await Scratch.open(directory, random, { mostBytes: maxDocumentBytes, keepFreeBytes });

@@ -1,8 +1,10 @@
 // Operations of administrators by IPP on a queue, its printers and its jobs.
 import type { Accounting } from "../accounting.ts";
+import { isPool } from "../domain/pool.ts";
 import { isRefusal, refuse } from "../domain/refusal.ts";
 import type { OperatorService } from "../ipp/server/print-service.ts";
 import type { Delivery } from "../printing/jobs/delivery.ts";
+import type { Pools } from "../printing/jobs/pools.ts";
 import type { PrinterMonitor } from "../printing/printers/printer-monitor.ts";
 import type { Progress } from "../printing/printers/drivers/contract.ts";
 import type { Releases, RunningRelease } from "../printing/jobs/release.ts";
@@ -12,6 +14,7 @@ export interface OperatorServiceParts {
   readonly forget: OperatorService["forget"];
   readonly accounting: Accounting;
   readonly releases: Pick<Releases, "release" | "running">;
+  readonly pools: Pick<Pools, "release">;
   readonly delivery: Pick<Delivery, "next">;
   readonly monitor: Pick<PrinterMonitor, "probe">;
   readonly log: Log;
@@ -27,7 +30,8 @@ export function progressOf(running: RunningRelease): Progress {
 }
 
 /** Makes the service behind the IPP operations of administrators. */
-export function createOperatorService({ forget, accounting, releases, delivery, monitor, log }: OperatorServiceParts): OperatorService {
+export function createOperatorService(parts: OperatorServiceParts): OperatorService {
+  const { forget, accounting, releases, pools, delivery, monitor, log } = parts;
   /**
    * Says whether a job can be taken back: while it waits for its printer, or from a printer whose count is known to be true while nothing
    * has come out. With any other the job would be over.
@@ -61,7 +65,9 @@ export function createOperatorService({ forget, accounting, releases, delivery, 
       const [printer] = queue?.printers ?? [];
       // A queue that waits for cards releases jobs by card only.
       if (isRefusal(job) || queue?.mode === "pull" || printer === undefined) return job;
-      const running = await releases.release({ job: id, printer, ticket: job.ticket, by });
+      const running = await (queue && isPool(queue)
+        ? pools.release({ job, queue, by })
+        : releases.release({ job: id, printer, ticket: job.ticket, by }));
       return isRefusal(running) ? running : running.job;
     },
   };

@@ -8,10 +8,13 @@ import { isRefusal, type Refusal, type RefusalCode } from "../domain/refusal.ts"
 import { isPresent, type User } from "../domain/user.ts";
 import type { IppSubmission, JobView, PrintService } from "../ipp/server/print-service.ts";
 import type { SignedInPeople } from "../people/signed-in-people.ts";
+import { separateDocuments } from "../printing/documents/banner-pages.ts";
 import type { Arrivals } from "../printing/jobs/accepted-jobs.ts";
 import type { Delivery } from "../printing/jobs/delivery.ts";
+import type { Pools } from "../printing/jobs/pools.ts";
 import type { PrinterMonitor } from "../printing/printers/printer-monitor.ts";
-import type { Intake, Submission } from "../printing/jobs/intake.ts";
+import type { DocumentStream } from "../printing/documents/document-stream.ts";
+import type { Incoming, Intake, Submission } from "../printing/jobs/intake.ts";
 import type { Releases } from "../printing/jobs/release.ts";
 import type { Stops } from "../printing/jobs/stops.ts";
 import { createBoundedQueue } from "../runtime/bounded-queue.ts";
@@ -26,6 +29,7 @@ export interface PrintServiceParts extends Pick<PrintService, "reads"> {
   readonly intake: Intake;
   readonly arrivals: Pick<Arrivals, "again">;
   readonly releases: Pick<Releases, "release" | "running">;
+  readonly pools: Pick<Pools, "release">;
   readonly stops: Pick<Stops, "isPrinting" | "stop">;
   readonly monitor: Pick<PrinterMonitor, "condition" | "follow" | "probe">;
   readonly delivery: Pick<Delivery, "next">;
@@ -99,6 +103,12 @@ export function createPrintService(parts: PrintServiceParts): PrintService {
     return isRefusal(stopped) ? stopped : { done: true };
   };
 
+  /** The client knows of one job, so its further documents end with it: the last first, or it would print in place of those before it. */
+  const cancelWhole = async (id: JobId, by: Actor): Promise<{ done: true } | Refusal> => {
+    for (const further of intake.furtherDocuments(id).toReversed()) if (live(further)) await cancel(further, by);
+    return cancel(id, by);
+  };
+
   const giveUp = (id: JobId, by: Actor): Promise<{ done: true } | Refusal> =>
     accounting.propose({ name: "cancel-job", job: id, reason: canceledBySender, by });
 
@@ -129,6 +139,11 @@ export function createPrintService(parts: PrintServiceParts): PrintService {
     return password === undefined ? submission : { ...submission, pin: await pins.run(() => parts.hashSecret(password)) };
   };
 
+  const separated =
+    (_queue: QueueName | undefined, format: string, stream: DocumentStream): Incoming =>
+    () =>
+      separateDocuments(stream, format as DocumentFormat);
+
   const present = (user: User | undefined): User | undefined => (user && isPresent(user, clock.now()) ? user : undefined);
 
   return {
@@ -136,10 +151,16 @@ export function createPrintService(parts: PrintServiceParts): PrintService {
     ask: (query) => accounting.ask(query),
     propose: (command) => accounting.propose(command),
     submit: (submission, format, document) =>
-      toldTo(submission, () => first(async () => intake.submit(await sealed(submission), format as DocumentFormat, document))),
+      toldTo(submission, () =>
+        first(async () =>
+          intake.submit(await sealed(submission), format as DocumentFormat, separated(submission.queue.name, format, document)),
+        ),
+      ),
     open: (submission) => toldTo(submission, async () => intake.open(await sealed(submission))),
     receive: (id, format, document, last) =>
-      toldTo(intake.fresh(id), () => first(() => intake.receive(id, format as DocumentFormat, document, last))),
+      toldTo(intake.fresh(id), () =>
+        first(() => intake.receive(id, format as DocumentFormat, separated(intake.fresh(id)?.queue, format, document), last)),
+      ),
     closeJob: (id) => toldTo(intake.fresh(id), () => intake.closeJob(id)),
     notTaken: tell,
     find: (number) => {
@@ -156,7 +177,7 @@ export function createPrintService(parts: PrintServiceParts): PrintService {
         : [...accounting.ask({ name: "jobs" }), ...intake.freshJobs().filter((job) => !accounting.ask({ name: "job", id: job.id }))].map(
             viewOf,
           ),
-    cancel: async (id, by) => (live(id) ? cancel(id, by) : { refused: "job-not-found" }),
+    cancel: async (id, by) => (live(id) ? cancelWhole(id, by) : { refused: "job-not-found" }),
     change,
     identify,
     get reprints() {

@@ -19,7 +19,7 @@ const queueVerbs = (queue: Cli, run: RunCommand, language: Language): Cli =>
       say(language, "cli.help.queue.add"),
       (y) =>
         named(y)
-          .option("printer", { type: "string", requiresArg: true, describe: say(language, "cli.option.printer") })
+          .option("printer", { type: "string", requiresArg: true, describe: say(language, "cli.option.queue-printers") })
           .option("direct", { type: "boolean", describe: say(language, "cli.option.direct") })
           .option("tracked", { type: "boolean", describe: say(language, "cli.option.tracked") })
           .option("pull", { type: "string", requiresArg: true, describe: say(language, "cli.option.pull") })
@@ -117,7 +117,7 @@ function modeOf(
 ): { mode: "direct" | "pull" | "tracked"; printers: string[] } {
   if ((printer === undefined) === (pull === undefined)) throw new Usage(say(language, "cli.usage.queue"));
   if ((direct && tracked) || (pull !== undefined && (direct || tracked))) throw new Usage(say(language, "cli.usage.queue"));
-  if (printer !== undefined) return { mode: tracked ? "tracked" : "direct", printers: [printer] };
+  if (printer !== undefined) return { mode: tracked ? "tracked" : "direct", printers: listed(printer) };
   return { mode: "pull", printers: listed(pull ?? "") };
 }
 

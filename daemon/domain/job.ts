@@ -51,6 +51,10 @@ export interface JobDocument {
   readonly sentTwice?: true;
 }
 
+/** Headings of the banner pages of CUPS that classify a document. */
+export const coverMarkings = ["Classified", "Confidential", "Secret", "Top Secret", "Unclassified"] as const;
+export type CoverMarking = (typeof coverMarkings)[number];
+
 export interface Job {
   readonly id: JobId;
   /** IPP's job-id: unique in its spool box. */
@@ -94,6 +98,10 @@ export interface Job {
   readonly confidential?: true;
   /** A sheet with its owner's name is to come before it. */
   readonly coverSheet?: true;
+  /** Word on that sheet, from the banner page that it stands for. */
+  readonly coverMarking?: CoverMarking;
+  /** Its client sent it as a further document of that job: they print in the order of their numbers. */
+  readonly partOf?: JobId;
   /** Absent in jobs taken by older versions. */
   readonly source?: JobSource;
   /** Period in which the job prints by itself, on queues that need no card; a card prints it at any time. */
@@ -105,6 +113,9 @@ export interface Job {
   /** Its deletion can be undone: no box releases it before `until`, ms since 1970. */
   readonly leaving?: { readonly by: Actor; readonly until: number };
 }
+
+/** Job under which a client sent this document: the same for all documents that it sent together. */
+export const firstDocumentOf = ({ id, partOf }: Pick<Job, "id" | "partOf">): JobId => partOf ?? id;
 
 /** Says whether a job is being deleted, and that can still be undone. */
 export const isLeaving = ({ leaving }: Job, now: number): boolean => leaving !== undefined && now < leaving.until;

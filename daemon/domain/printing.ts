@@ -155,7 +155,7 @@ export type QueueMode = "direct" | "pull" | "tracked";
 export interface Queue {
   readonly name: QueueName;
   readonly mode: QueueMode;
-  /** One for direct and tracked; one or more for pull. */
+  /** One or more. Several make a direct or tracked queue a pool (`daemon/domain/pool.ts`). */
   readonly printers: readonly PrinterName[];
   /** Name for people, as in Printer. */
   readonly title?: string;

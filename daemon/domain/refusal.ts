@@ -112,6 +112,7 @@ export type RefusalCode =
   | "printer-unreachable"
   | "queue-closed" // an administrator lets it take nothing
   | "queue-paused" // an administrator lets nothing of it be printed
+  | "pool-stopped" // every printer of the pool that could print it stands still
   | "quota-reached" // of `owner` `name`: `left` of its `unit`s, `missing` more
   | "registration-closed" // people cannot make their own account here
   | "registration-code" // another one than in the mail

@@ -39,6 +39,7 @@ import { type Guard, guardOf } from "./printers/drivers/guard.ts";
 import { createSimulatedPrinters, type SimulatedPrinters } from "./printers/drivers/simulated.ts";
 import { openTrust } from "./printers/drivers/trust.ts";
 import { Recovery } from "./jobs/recovery.ts";
+import { Pools } from "./jobs/pools.ts";
 import { type DocumentPeers, Documents, type DocumentsDeps } from "./jobs/remote-documents.ts";
 import { type Deliver, Releases } from "./jobs/release.ts";
 import { createRetention, type Retention } from "./jobs/retention.ts";
@@ -80,6 +81,7 @@ export interface Printing {
   readonly intake: Intake;
   readonly arrivals: Arrivals;
   readonly releases: Releases;
+  readonly pools: Pools;
   readonly monitor: PrinterMonitor;
   /** Guard of printers' addresses; it is given this box's ports once the box listens. */
   readonly guard: Guard;
@@ -144,10 +146,12 @@ export async function startPrinting(parts: PrintingParts): Promise<Printing> {
   const inspection = inspectionOf(parts);
   const reads = inspection.formats(); // while the spool is looked through
   shutdown.add("deletions", () => deletions.finish());
+  const pools = new Pools({ accounting, releases, monitor });
   const arrivals = new Arrivals({
     accounting,
     spool,
     releases,
+    pools,
     inspect: inspection.inspect,
     answers: (printer) => monitor.conditions().find(({ name }) => name === printer)?.state !== "unreachable",
     recorded: (job) => intake.settled(job),
@@ -173,7 +177,7 @@ export async function startPrinting(parts: PrintingParts): Promise<Printing> {
   const holds = await HoldTimes.open(parts);
   const retention = startUpkeep(parts, { holds, spool, intake, arrivals, releases, recovery, monitor, copies, isUnsure });
   return {
-    ...{ spool, intake, arrivals, releases, monitor, guard, pages, delivery, unreadable: countUnreadable({ ...parts, spool }) },
+    ...{ spool, intake, arrivals, releases, pools, monitor, guard, pages, delivery, unreadable: countUnreadable({ ...parts, spool }) },
     ...{ reads: await reads, picture: inspection.picture, inspect: inspection.inspect, locks, deletions, stops },
     reprints: () => config.spool.keepPrintedHours > 0,
     printed: (job) => (retention.keeps(job) ? spool.read(job) : undefined),

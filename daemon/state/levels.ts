@@ -25,6 +25,9 @@ export const sealedFrom = 2;
 /** Join tokens may be of a box that a list names. */
 export const invitedFrom = 2;
 
+/** Queues that print without a card may have several printers. Earlier boxes would send every job to the first. */
+export const poolsFrom = 3;
+
 /** A kind without its level does not compile. */
 const levels: { readonly [N in CommandName]: number } = {
   "init-box": 1,

@@ -29,6 +29,8 @@ export function messageSentence(language: Language, message: Message, currency: 
         const key = facts["decision"] === "given" ? "message.refund-given" : "message.refund-refused";
         return say(language, key, { title, refunded: refunded ?? "", reason: String(facts["reason"]) });
       }
+      if (message.printer !== undefined)
+        return say(language, "message.refunded-at", { title, printer: message.printer, n, refunded: refunded ?? "" });
       return say(language, "message.refunded", { title, n, refunded: refunded ?? "" });
     case "expired":
       if (facts["reason"] !== undefined) return say(language, "message.deleted", { title, reason: String(facts["reason"]) });

@@ -186,6 +186,7 @@ export const refusals: Readonly<Record<RefusalCode, RefusalEntry>> = {
   "printer-unreachable": entry("printer-unreachable", "server-error-device-error", 503, { reason: "printer-stopped" }),
   "queue-closed": entry("queue-closed", "server-error-not-accepting-jobs", 503, { more: { named: ["name"] } }),
   "queue-paused": entry("queue-paused", "server-error-busy", 503, { reason: "printer-stopped", more: { named: ["name"] } }),
+  "pool-stopped": entry("pool-stopped", "server-error-busy", 503, { reason: "printer-stopped", more: { named: ["name"] } }),
   "registration-closed": entry("registration-closed", "client-error-not-authorized", 403),
   "registration-code": entry("registration-code", "client-error-not-authenticated", 422),
   "registration-domain": entry("registration-domain", "client-error-not-authorized", 403, { more: { named: ["domains"] } }),

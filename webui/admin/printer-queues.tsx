@@ -18,7 +18,7 @@ export function PrinterQueues({ printer }: { readonly printer: PrinterView }) {
     }),
   );
   if (!queues) return <Skeleton h={160} />;
-  const pull = queues.filter(({ mode, printers }) => mode === "pull" || printers.includes(printer.name));
+  const pull = queues.filter(({ mode, printers }) => mode === "pull" || printers.length > 1 || printers.includes(printer.name));
   return (
     <Stack>
       <Text>{say("printer.queues.hint")}</Text>
@@ -35,7 +35,7 @@ export function PrinterQueues({ printer }: { readonly printer: PrinterView }) {
             }
             checked={isHere}
             // A queue has one printer at least.
-            disabled={isPending || mode !== "pull" || (isHere && others.length === 0)}
+            disabled={isPending || (isHere && others.length === 0)}
             onChange={() => mutate({ queue, printers: isHere ? others : [...printers, printer.name] })}
           />
         );

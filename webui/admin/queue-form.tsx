@@ -98,7 +98,12 @@ export function QueueForm({ queue, first = false, done, anew }: Props) {
           <TitledNameInput value={naming} change={setNaming} hint={say("place.title.hint")} />
         )}
         <Mode mode={mode} change={setMode} atCard={<AtCard release={release} change={setRelease} />} />
-        <PrintersSelect hint={say("admin.queue.printers.hint")} most={64} printers={printers} change={setPrinters} />
+        <PrintersSelect
+          hint={say(mode === "pull" ? "admin.queue.printers.hint" : "admin.queue.printers.pool")}
+          most={64}
+          printers={printers}
+          change={setPrinters}
+        />
         <Senders least={least} setLeast={setLeast} trusted={trustedComputers} setTrusted={setTrusted} />
         <Advanced>
           <Default checked={isDefault} change={setDefault} isAlready={queue?.default ?? false} />

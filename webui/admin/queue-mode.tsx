@@ -17,8 +17,7 @@ export function QueueMode({ queue }: { readonly queue: QueueView }) {
       undo({ sentence: say("admin.queue.switched", { name: queue.name, mode: say(`mode.${mode}`) }), undo: () => putQueue(before) }),
   );
   const mode = (isPending && variables) || queue.mode;
-  // The box would refuse the others.
-  const isShared = queue.printers.length > 1;
+  const isPool = mode !== "pull" && queue.printers.length > 1;
   return (
     <div>
       <SegmentedControl
@@ -26,11 +25,11 @@ export function QueueMode({ queue }: { readonly queue: QueueView }) {
         aria-label={say("admin.queue.mode.of", { name: queue.name })}
         value={mode}
         disabled={isPending}
-        data={modes.map((value) => ({ value, label: say(`mode.${value}`), disabled: isShared && value !== "pull" }))}
+        data={modes.map((value) => ({ value, label: say(`mode.${value}`) }))}
         onChange={(value) => mutate(modes.find((each) => each === value) ?? mode)}
       />
       <Text size="sm" c="dimmed" mt={4}>
-        {say(`admin.queue.mode.${mode}`)} {isShared && say("admin.queue.mode.shared")}
+        {say(`admin.queue.mode.${mode}`)} {isPool && say("admin.queue.mode.shared")}
       </Text>
       <ProblemNotice error={error} />
     </div>

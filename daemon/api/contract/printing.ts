@@ -204,7 +204,7 @@ export const queueRoutes = routes({
     params: queue,
     body: z.strictObject({
       mode: z.enum(["direct", "pull", "tracked"]),
-      printers: z.array(printerName).min(1).max(64),
+      printers: z.array(printerName).min(1).max(64).meta({ description: "several make a direct or tracked queue a pool" }),
       title: titleIn,
       trustedComputers: z
         .array(trustedComputer)

@@ -52,6 +52,11 @@ const closed: readonly AttributeDeclaration<JobSubject, Kind>[] = [
     tell: ({ view, login }) => nameValue("job-originating-user-name", login ?? (view.job.sender.named || "anonymous")),
   },
   { name: "job-uuid", kind: "job-description", tell: ({ view }) => uri("job-uuid", `urn:uuid:${view.job.id}`) },
+  {
+    name: "output-device-assigned",
+    kind: "job-description",
+    tell: ({ view }) => view.job.printer && nameValue("output-device-assigned", view.job.printer),
+  },
   { name: "job-printer-up-time", kind: "job-description", tell: ({ now }) => integer("job-printer-up-time", now) },
   { name: "time-at-creation", kind: "job-description", tell: ({ view }) => integer("time-at-creation", seconds(view.job.createdAt)) },
   { name: "time-at-processing", kind: "job-description", tell: (subject) => whenever("time-at-processing", endedAt(subject)) },

@@ -3,9 +3,10 @@
 import type { Accounting } from "../../accounting.ts";
 import { type DocumentFacts, pack } from "../../domain/document.ts";
 import type { BoxId, JobId, PrinterName } from "../../domain/ids.ts";
-import { isHeld, type Job, type JobDocument, mayReadBetter } from "../../domain/job.ts";
+import { firstDocumentOf, isHeld, type Job, type JobDocument, mayReadBetter } from "../../domain/job.ts";
 import type { Actor } from "../../domain/ledger.ts";
 import { isIn } from "../../domain/period.ts";
+import { isPool } from "../../domain/pool.ts";
 import { isPaused, type QueueMode } from "../../domain/printing.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
 import { isSentTwice } from "../../domain/twice.ts";
@@ -13,7 +14,9 @@ import { type BoundedQueue, createBoundedQueue } from "../../runtime/bounded-que
 import { type Clock, localTime } from "../../runtime/clock.ts";
 import { isFault } from "../../runtime/faults.ts";
 import type { Log } from "../../runtime/log.ts";
-import type { Releases } from "./release.ts";
+import { DocumentOrder } from "./document-order.ts";
+import type { Pools } from "./pools.ts";
+import type { Releases, RunningRelease } from "./release.ts";
 import { SentLately } from "./recent-jobs.ts";
 
 export interface ArrivalsDeps {
@@ -27,6 +30,8 @@ export interface ArrivalsDeps {
     firstPage?: (png: Uint8Array) => void,
   ) => Promise<DocumentFacts | Refusal>;
   readonly releases: Pick<Releases, "release">;
+  /** Absent: a pool prints at its first printer. */
+  readonly pools?: Pick<Pools, "release" | "hasPrinterFor" | "pollStopped">;
   /** false for a printer that was silent when it was last asked. */
   readonly answers: (printer: PrinterName) => boolean;
   /** The replicated record is there: intake may forget its own. */
@@ -80,6 +85,10 @@ export class Arrivals {
   #tried = new Map<JobId, { readonly times: number; readonly at: number }>();
   /** Jobs that would have been printed, had their queue not been paused. */
   readonly #paused = new Set<JobId>();
+  /** Jobs that go on once a printer of their pool works, or once the document before them has printed. */
+  readonly #stalled = new Set<JobId>();
+  readonly #following = new DocumentOrder();
+  readonly #printing = new DocumentOrder();
   #gathering: Promise<void> | undefined;
   /** Jobs, since the start. */
   #came = 0;
@@ -111,6 +120,7 @@ export class Arrivals {
     const since = this.#deps.clock.monotonic();
     const now = before.then(() => this.#follow(job, why, since)).catch((error: unknown) => this.#left(job, error));
     this.#busy.set(job.id, now);
+    this.#following.add(job, now);
     void now.then(() => {
       if (this.#busy.get(job.id) === now) this.#busy.delete(job.id);
     });
@@ -135,6 +145,7 @@ export class Arrivals {
   /** Run every few seconds: tries again what was tried in vain. Where the printer is silent, its patience begins when it answers. */
   round(): void {
     this.#goOn();
+    this.#resumeStalled();
     const [before, now] = [this.#tried, this.#deps.clock.monotonic()];
     this.#tried = new Map();
     // Only open jobs, which are few among fifty thousand that wait: listing all of them would delay every answer.
@@ -167,11 +178,11 @@ export class Arrivals {
     const accepted = isNew ? await this.#record(arrived) : this.#deps.accounting.ask({ name: "job", id: arrived.id });
     if (!accepted || isRefusal(accepted) || !arrived.document) return;
     const known = accepted.document?.facts || (accepted.document?.problem && !(why === "once more" && mayReadBetter(accepted)));
-    const described = known ? accepted : await this.#describe(arrived.id, arrived.document);
+    const described = known ? accepted : await this.#describe(arrived, arrived.document);
     if (isRefusal(described)) return;
     // A disk that was full for hours is outwaited above; a person is not kept by it.
     const standsThere = (why === "sent" || why === "let go") && this.#deps.clock.monotonic() - since < resumeWithinMs;
-    if (standsThere ? this.#printsAlone(described) : this.#goesOnAlone(described)) await this.#releaseAlone(described, standsThere);
+    if (standsThere ? this.#printsAlone(described) : this.#goesOnAlone(described)) await this.#releaseInTurn(described, standsThere);
   }
 
   async #record(arrived: Job): Promise<Job | Refusal> {
@@ -181,8 +192,11 @@ export class Arrivals {
     return accepted;
   }
 
-  async #describe(job: JobId, document: JobDocument): Promise<Job | Refusal> {
+  async #describe(arrived: Job, document: JobDocument): Promise<Job | Refusal> {
+    const job = arrived.id;
     const found = await this.#looking.run(() => this.#look(job, document));
+    // A card prints what has a price, so no document gets one before those ahead of it.
+    if (arrived.partOf !== undefined) await this.#following.waitForEarlier(arrived);
     await this.#gathered();
     const told = isRefusal(found) ? { ...document, problem: found.refused } : { ...document, facts: pack(found) };
     return this.#surely(() => this.#deps.accounting.propose({ name: "describe-document", job, document: told, by: this.#by }));
@@ -252,21 +266,79 @@ export class Arrivals {
     return this.#deps.accounting.ask({ name: "queue", queue: job.queue })?.mode;
   }
 
-  #printerOf(job: Job): PrinterName | undefined {
-    return this.#deps.accounting.ask({ name: "queue", queue: job.queue })?.printers[0];
+  /** Says whether a printer that could take the job answered when it was last asked. */
+  #answers(job: Job, avoid: readonly PrinterName[] = []): boolean {
+    const { accounting, pools, answers } = this.#deps;
+    const queue = accounting.ask({ name: "queue", queue: job.queue });
+    if (pools && queue && isPool(queue)) return pools.hasPrinterFor(job, queue, avoid);
+    const printer = queue?.printers[0];
+    return printer !== undefined && !avoid.includes(printer) && answers(printer);
   }
 
-  #answers(job: Job): boolean {
-    const printer = this.#printerOf(job);
-    return printer !== undefined && this.#deps.answers(printer);
+  /** Goes on with stalled jobs that nothing keeps back any more. Those that were tried in vain have their turn in {@link round}. */
+  #resumeStalled(): void {
+    const { accounting, pools } = this.#deps;
+    for (const id of this.#stalled) {
+      const job = accounting.ask({ name: "job", id });
+      const queue = job && accounting.ask({ name: "queue", queue: job.queue });
+      if (queue && isPool(queue)) pools?.pollStopped(queue);
+      if (!job || !this.#goesOnAlone(job)) this.#stalled.delete(id);
+      else if (!job.unsent && !this.#busy.has(id) && !this.#isBehindStalled(job) && this.#answers(job)) this.#next(job, "once more");
+    }
+  }
+
+  #isBehindStalled(job: Job): boolean {
+    if (job.partOf === undefined) return false;
+    return [...this.#stalled].some((id) => {
+      const other = this.#deps.accounting.ask({ name: "job", id });
+      return other !== undefined && firstDocumentOf(other) === job.partOf && other.number < job.number;
+    });
+  }
+
+  /** Releases a job once the documents that its client sent before it have printed. */
+  async #releaseInTurn(job: Job, standsThere: boolean): Promise<void> {
+    if (job.partOf === undefined) return this.#releaseAlone(job, standsThere);
+    await this.#following.waitForEarlier(job);
+    await this.#printing.waitForEarlier(job);
+    const current = this.#deps.accounting.ask({ name: "job", id: job.id });
+    if (!current || !this.#printsAlone(current) || this.#stopped) return;
+    if (this.#isBehindStalled(current)) this.#stalled.add(job.id);
+    else await this.#releaseAlone(current, standsThere);
+  }
+
+  /** undefined: its queue is gone. */
+  async #release(job: Job, avoid: readonly PrinterName[]): Promise<RunningRelease | Refusal | undefined> {
+    const { accounting, pools, releases } = this.#deps;
+    const queue = accounting.ask({ name: "queue", queue: job.queue });
+    const printer = queue?.printers[0];
+    if (!queue || !printer) return undefined;
+    if (!pools || !isPool(queue)) return releases.release({ job: job.id, printer, ticket: job.ticket, by: this.#by });
+    const prefer = job.partOf && accounting.ask({ name: "ended-job", id: job.partOf })?.job.printer;
+    return pools.release({ job, queue, by: this.#by, avoid, prefer });
+  }
+
+  /** Follows a release to its end. Where no byte left and nobody stopped it, a pool's next printer is tried at once. */
+  async #tryNextPrinter(running: RunningRelease, tried: readonly PrinterName[]): Promise<void> {
+    // A release that cannot be settled is recovery's.
+    const settled = await running.done.catch(() => undefined);
+    const job = settled?.heldAgain ? this.#deps.accounting.ask({ name: "job", id: running.job.id }) : undefined;
+    if (!job || !this.#printsAlone(job) || this.#stopped) return;
+    const avoid = [...tried, running.reservation.printer];
+    if (this.#answers(job, avoid)) await this.#releaseAlone(job, false, avoid);
+    // A document that cannot be converted does not keep the others back.
+    else if (settled?.reasons?.some((reason) => reason.startsWith("printer-"))) this.#stalled.add(job.id);
   }
 
   /** A refusal leaves the job held, where its owner sees why; a merely named job on a direct queue is refused here too. */
-  async #releaseAlone(job: Job, standsThere: boolean): Promise<void> {
-    const printer = this.#printerOf(job);
-    if (printer === undefined) return;
-    const running = await this.#surely(() => this.#deps.releases.release({ job: job.id, printer, ticket: job.ticket, by: this.#by }));
-    if (!isRefusal(running)) return;
+  async #releaseAlone(job: Job, standsThere: boolean, avoid: readonly PrinterName[] = []): Promise<void> {
+    const running = await this.#surely(() => this.#release(job, avoid));
+    this.#stalled.delete(job.id);
+    if (running === undefined) return;
+    if (!isRefusal(running)) {
+      const printed = this.#tryNextPrinter(running, avoid).catch((error: unknown) => this.#left(job, error));
+      return this.#printing.add(job, printed);
+    }
+    if (running.refused === "pool-stopped") this.#stalled.add(job.id);
     this.#deps.log.info("held", { job: job.id, refused: running.refused });
     if (running.refused === "queue-paused") this.#paused.add(job.id);
     const user = job.sender.user;

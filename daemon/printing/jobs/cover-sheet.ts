@@ -55,6 +55,7 @@ export function coverSheets({ accounting, language, zone, taking, own, clock, lo
       owner ? owner.name : job.sender.named,
       job.title,
       `${formatMoment(language(), job.createdAt, zone)} · ${job.queue}`,
+      job.coverMarking,
     );
     const hanging = Promise.withResolvers<never>();
     const stopTimer = clock.after(hangsMs, () =>
@@ -95,11 +96,12 @@ export function coverSheets({ accounting, language, zone, taking, own, clock, lo
   };
 }
 
-const pageOf = (name: string, title: string, when: string): Uint8Array => {
+const pageOf = (name: string, title: string, when: string, marking?: string): Uint8Array => {
   const lines = [
     `/F 32 Tf 72 680 Td ${plainText(name)} Tj`,
     `/F 18 Tf 0 -40 Td ${plainText(title)} Tj`,
     `/F 12 Tf 0 -28 Td ${plainText(when)} Tj`,
+    ...(marking === undefined ? [] : [`/F 40 Tf 0 -120 Td ${plainText(marking)} Tj`]),
   ];
   return plainPdf([`BT ${lines.join(" ")} ET 0 0 0 1 K 36 36 523 770 re S`]);
 };

@@ -4,7 +4,16 @@
 // the spool (`recover`).
 import type { DocumentFormat, Ticket } from "../../domain/document.ts";
 import type { BoxId, JobId } from "../../domain/ids.ts";
-import { alongWith, fillsFor, type Job, type JobDocument, type JobSource, type Sender, waitingReasons, isEnded } from "../../domain/job.ts";
+import {
+  alongWith,
+  fillsFor,
+  firstDocumentOf,
+  type Job,
+  type JobDocument,
+  type JobSource,
+  type Sender,
+  waitingReasons,
+} from "../../domain/job.ts";
 import type { HoldPeriod } from "../../domain/period.ts";
 import type { Queue } from "../../domain/printing.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
@@ -12,7 +21,9 @@ import type { Clock } from "../../runtime/clock.ts";
 import { Fault } from "../../runtime/faults.ts";
 import type { Log } from "../../runtime/log.ts";
 import { type Random, uuidv7 } from "../../runtime/random.ts";
+import type { SentDocuments } from "../documents/banner-pages.ts";
 import { type DocumentStream, peek, pour } from "../documents/document-stream.ts";
+import { FreshJobs } from "./fresh-jobs.ts";
 import { SlotLimiter } from "./slot-limiter.ts";
 import type { Spool, SpoolFile } from "../spool/spool.ts";
 
@@ -27,6 +38,8 @@ export interface Submission {
   /** Hashed already. */
   readonly pin?: string;
   readonly coverSheet?: true;
+  /** The job that the client's first document became. */
+  readonly partOf?: JobId;
   readonly holdUntil?: HoldPeriod;
   readonly source?: JobSource;
   readonly userAgent?: string;
@@ -78,10 +91,21 @@ export interface RecoveryResult {
   readonly removed: number;
 }
 
+/** A job whose document is durable, before it is accepted. */
+type TakenJob = Job & { readonly document: JobDocument };
+
+/** The one document of a request, or a function that finds several in it. It is called once the request has its place among the uploads. */
+export type Incoming = DocumentStream | (() => Promise<SentDocuments>);
+
+/** Jobs of several documents that are remembered for a cancellation; the oldest are forgotten first. */
+const maxRememberedJobs = 2_000;
+
 interface OpenJob {
-  readonly job: Job;
+  job: Job;
   readonly file: SpoolFile;
   document?: JobDocument;
+  /** Its further documents, which are accepted after it. */
+  readonly further: TakenJob[];
   /** A Send-Document is under way. */
   receiving: boolean;
   stopTimer: () => void;
@@ -96,6 +120,7 @@ export class Intake {
   readonly #limits: IntakeLimits;
   readonly #fresh = new FreshJobs();
   readonly #open = new Map<JobId, OpenJob>();
+  readonly #furtherDocuments = new Map<JobId, readonly JobId[]>();
   readonly #openPlaces: SlotLimiter;
   readonly #incoming: SlotLimiter;
 
@@ -108,14 +133,27 @@ export class Intake {
   }
 
   /** Print-Job. `announced`: the document's size, where the client said it; refused early when there is no room for it. */
-  submit(submission: Submission, format: DocumentFormat, document: DocumentStream, announced?: number): Promise<Job | Refusal> {
+  submit(submission: Submission, format: DocumentFormat, incoming: Incoming, announced?: number): Promise<Job | Refusal> {
     if (submission.queue.closed) return Promise.resolve(closed(submission));
     return this.#counted(submission.sender, async () => {
-      const job = await this.#newJob(submission, false);
+      const { first, further, cover } = typeof incoming === "function" ? await incoming() : { first: incoming };
+      const job = { ...(await this.#newJob(submission, false)), ...cover };
       const file = await this.#parts.spool.create(job, announced);
       if (isRefusal(file)) return file;
-      const taken = await take(file, format, document);
-      return isRefusal(taken) ? taken : this.#accept(job, taken);
+      const document = await take(file, format, first);
+      if (isRefusal(document)) return document;
+      // Retention removes files that belong to no job, and the further documents may take long.
+      if (further) this.#fresh.set(job);
+      let others: readonly TakenJob[] | Refusal | undefined;
+      try {
+        others = further ? await this.#takeFurther(job, format, further) : [];
+      } finally {
+        if (!others || isRefusal(others)) await this.#discard([job]);
+      }
+      if (isRefusal(others)) return others;
+      const accepted = this.#acceptInTurn({ ...job, document });
+      for (const other of others) this.#acceptInTurn(other);
+      return accepted;
     });
   }
 
@@ -136,10 +174,10 @@ export class Intake {
   }
 
   /** Send-Document. One document a job; without bytes it only closes. Answers the job as it is now. */
-  async receive(id: JobId, format: DocumentFormat, document: DocumentStream, last: boolean): Promise<Job | Refusal> {
+  async receive(id: JobId, format: DocumentFormat, incoming: Incoming, last: boolean): Promise<Job | Refusal> {
     const job = this.#open.get(id)?.job;
     if (!job) return this.#notOpen(id);
-    return this.#counted(job.sender, () => this.#exclusively(id, (open) => this.#receive(open, format, document, last)));
+    return this.#counted(job.sender, () => this.#exclusively(id, (open) => this.#receive(open, format, incoming, last)));
   }
 
   /** Close-Job. */
@@ -156,6 +194,11 @@ export class Intake {
   /** A job not in the state: open, accepted but not committed, or ended lately without being accepted (`aborted`, `canceled`). */
   fresh(which: JobId | number): Job | undefined {
     return this.#fresh.get(which);
+  }
+
+  /** Jobs that were accepted for the further documents of a client's job, in their order. */
+  furtherDocuments(id: JobId): readonly JobId[] {
+    return this.#furtherDocuments.get(id) ?? [];
   }
 
   /** Fresh jobs that have not ended, oldest first. */
@@ -231,8 +274,9 @@ export class Intake {
     }
   }
 
-  async #receive(open: OpenJob, format: DocumentFormat, stream: DocumentStream, last: boolean): Promise<Job | Refusal> {
-    const { start, document } = await peek(stream, 1);
+  async #receive(open: OpenJob, format: DocumentFormat, incoming: Incoming, last: boolean): Promise<Job | Refusal> {
+    const { first, further, cover } = typeof incoming === "function" ? await incoming() : { first: incoming };
+    const { start, document } = await peek(first, 1);
     if (!this.#open.has(open.job.id)) return this.#notOpen(open.job.id);
     const isEmpty = start.length === 0;
     if (isEmpty && last) return this.#closeOrRefuse(open);
@@ -240,26 +284,80 @@ export class Intake {
     if (open.document) return refuse("job-not-possible", { job: open.job.number });
     let taken: JobDocument | Refusal | undefined;
     try {
-      taken = await take(open.file, format, document);
+      const own = await take(open.file, format, document);
+      const others = further && !isRefusal(own) ? await this.#takeFurther(open.job, format, further) : [];
+      if (!isRefusal(others)) open.further.push(...others);
+      taken = isRefusal(others) ? others : own;
     } finally {
       // A file's nonces are used once: what broke is not gone on with, a second try is a second job.
       if ((!taken || isRefusal(taken)) && this.#open.has(open.job.id)) await this.#vanish(open, "aborted", "submission-interrupted");
     }
     if (isRefusal(taken)) return taken;
+    open.job = { ...open.job, ...cover };
     open.document = taken;
     this.#fresh.set({ ...open.job, document: taken });
     return last ? this.#closeOrRefuse(open) : open.job;
   }
 
+  /** Takes all further documents of a request as jobs of their own, or none: a client that fails sends the whole request again. */
+  async #takeFurther(first: Job, format: DocumentFormat, documents: AsyncIterable<DocumentStream>): Promise<TakenJob[] | Refusal> {
+    const { clock, random, spool } = this.#parts;
+    const { coverSheet: _sheet, coverMarking: _marking, ...shared } = first;
+    const taken: TakenJob[] = [];
+    let isWhole = false;
+    try {
+      for await (const stream of documents) {
+        const createdAt = clock.now();
+        const job: Job = {
+          ...shared,
+          id: uuidv7(createdAt, random) as JobId,
+          number: await spool.nextNumber(),
+          title: `${first.title} (${taken.length + 2})`,
+          reasons: [],
+          createdAt,
+          partOf: firstDocumentOf(first),
+        };
+        const file = await spool.create(job);
+        const document = isRefusal(file) ? file : await take(file, format, stream);
+        if (isRefusal(document)) return document;
+        taken.push({ ...job, document });
+        this.#fresh.set(job);
+      }
+      isWhole = true;
+      return taken;
+    } finally {
+      if (!isWhole) await this.#discard(taken);
+    }
+  }
+
+  async #discard(jobs: readonly Job[]): Promise<void> {
+    for (const { id } of jobs) {
+      this.#fresh.delete(id);
+      await this.#parts.spool.destroy(id);
+    }
+  }
+
+  /** A further document of a job that is still open waits for that job. */
+  #acceptInTurn(job: TakenJob): Job {
+    const open = job.partOf && this.#open.get(job.partOf);
+    if (!open) return this.#accept(job, job.document);
+    open.further.push(job);
+    this.#fresh.set(job);
+    return job;
+  }
+
   async #closeOrRefuse(open: OpenJob): Promise<Job | Refusal> {
-    if (!this.#open.has(open.job.id)) return this.#notOpen(open.job.id);
+    if (!this.#open.has(open.job.id)) {
+      await this.#discard(open.further.splice(0));
+      return this.#notOpen(open.job.id);
+    }
     if (open.document) return this.#close(open, open.document);
     await this.#vanish(open, "aborted", "submission-interrupted");
     return refuse("document-empty");
   }
 
   #awaitDocument(job: Job, file: SpoolFile): Job {
-    const open: OpenJob = { job, file, receiving: false, stopTimer: () => {} };
+    const open: OpenJob = { job, file, further: [], receiving: false, stopTimer: () => {} };
     this.#open.set(job.id, open);
     this.#openPlaces.take(fillsFor(job.sender));
     this.#fresh.set(job);
@@ -276,7 +374,9 @@ export class Intake {
 
   #close(open: OpenJob, document: JobDocument): Job {
     this.#leaveOpen(open);
-    return this.#accept(open.job, document);
+    const accepted = this.#accept(open.job, document);
+    for (const job of open.further.splice(0)) this.#accept(job, job.document);
+    return accepted;
   }
 
   #leaveOpen({ job, stopTimer }: OpenJob): void {
@@ -287,6 +387,9 @@ export class Intake {
   #accept(job: Job, document: JobDocument, why: "sent" | "found" = "sent"): Job {
     const accepted: Job = { ...job, reasons: waitingReasons({ ...job, document }), document };
     this.#fresh.set(accepted);
+    if (job.partOf) this.#furtherDocuments.set(job.partOf, [...this.furtherDocuments(job.partOf), job.id]);
+    const [oldest] = this.#furtherDocuments.keys();
+    if (oldest && this.#furtherDocuments.size > maxRememberedJobs) this.#furtherDocuments.delete(oldest);
     this.#parts.accepted(accepted, why);
     const { bytes, format } = document;
     this.#parts.log.debug("job accepted", { job: job.id, jobNumber: job.number, queue: job.queue, bytes, format });
@@ -300,6 +403,7 @@ export class Intake {
     this.#fresh.set(job);
     this.#parts.log.info("job vanished", { job: job.id, jobNumber: job.number, reason });
     await this.#parts.spool.destroy(job.id);
+    await this.#discard(open.further.splice(0));
     return job;
   }
 
@@ -360,59 +464,7 @@ const jobOf = ({ queue, sender, title, ticket, heldByClient, ...more }: Submissi
   createdAt: made.at,
   heldByClient,
   ...alongWith(more),
+  ...(more.partOf ? { partOf: more.partOf } : {}),
 });
 
 const isIncoming = (job: Job): boolean => job.reasons.includes("job-incoming");
-
-/** Kept so that a client hears why its job is gone; the oldest are forgotten first. */
-const mostEnded = 200;
-
-/** Jobs that the state does not know yet: complete ones whose record is being committed, and ones that ended before they were accepted. */
-class FreshJobs {
-  readonly #jobs = new Map<JobId, Job>();
-  readonly #numbers = new Map<number, JobId>();
-  readonly #ended = new Set<JobId>();
-  readonly #gone = new Map<JobId, (() => void)[]>();
-
-  /** Remembers, or replaces, a job. */
-  set(job: Job): void {
-    this.#jobs.set(job.id, job);
-    this.#numbers.set(job.number, job.id);
-    if (!isEnded(job.state)) return;
-    this.#ended.add(job.id);
-    for (const oldest of this.#ended) {
-      if (this.#ended.size <= mostEnded) break;
-      this.delete(oldest);
-    }
-  }
-
-  delete(id: JobId): void {
-    const job = this.#jobs.get(id);
-    if (job) this.#numbers.delete(job.number);
-    this.#jobs.delete(id);
-    this.#ended.delete(id);
-    for (const tell of this.#gone.get(id) ?? []) tell();
-    this.#gone.delete(id);
-  }
-
-  /** Calls once, when the job is no longer here; the answer stops that. */
-  onceGone(id: JobId, tell: () => void): () => void {
-    if (!this.#jobs.has(id)) tell();
-    else this.#gone.set(id, [...(this.#gone.get(id) ?? []), tell]);
-    return () => {
-      const left = (this.#gone.get(id) ?? []).filter((other) => other !== tell);
-      if (left.length > 0) this.#gone.set(id, left);
-      else this.#gone.delete(id);
-    };
-  }
-
-  get(which: JobId | number): Job | undefined {
-    const id = typeof which === "number" ? this.#numbers.get(which) : which;
-    return id === undefined ? undefined : this.#jobs.get(id);
-  }
-
-  /** Jobs that have not ended, oldest first. */
-  live(): Job[] {
-    return [...this.#jobs.values()].filter((job) => !isEnded(job.state)).sort((a, b) => a.number - b.number);
-  }
-}

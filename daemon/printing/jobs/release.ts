@@ -11,6 +11,7 @@ import { isRefusal, type Refusal, type RefusalCode, refuse } from "../../domain/
 import type { Reservation, ReservationAnswer } from "../../domain/reservation.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { readNoting } from "../documents/document-stream.ts";
+import { DocumentOrder } from "./document-order.ts";
 import type { Documents } from "./remote-documents.ts";
 import { isFault } from "../../runtime/faults.ts";
 import type { Log } from "../../runtime/log.ts";
@@ -45,6 +46,8 @@ export interface RunningRelease {
   leave(): void;
   /** Asks the printer to stop; what came out is settled. `by`: the releaser, if absent. */
   stop(by?: Actor): void;
+  /** Takes the job out of the line while it still waits for its printer; later it does nothing. The box may then try another printer. */
+  withdraw(): void;
 }
 
 /** Sends one job to a printer and answers with what came out (delivery.ts); what came is made into what the printer takes on the way (convert/). */
@@ -97,6 +100,7 @@ export class Releases {
   /** Jobs whose reservation is being asked for, or ended for recovery, until that is known: two cards at two terminals, one job. */
   readonly #deciding = new Map<JobId, Promise<void>>();
   readonly #settling = new Set<Promise<unknown>>();
+  readonly #order = new DocumentOrder();
   #stopped = false;
 
   constructor(deps: ReleaseDeps) {
@@ -219,7 +223,11 @@ export class Releases {
         stopper ??= by;
         stop.abort();
       },
+      withdraw: () => {
+        if (latest.state === "waiting") stop.abort();
+      },
     };
+    this.#order.add(job, done);
     this.#running.set(job.id, running);
     this.#settling.add(done);
     done.catch((error: unknown) => this.#deps.log.error("release left to recovery", { error, job: job.id }));
@@ -240,11 +248,12 @@ export class Releases {
     );
     try {
       await this.#deps.documents?.bring(job, reservation, following.signal);
+      if (job.partOf !== undefined) await this.#order.waitForEarlier(job, following.signal);
       evidence = await this.#deps.deliver(this.#orderFor(job, reservation, document), job, reservation, following);
     } catch (error) {
       // Delivery throws only while nothing was sent (delivery.ts): nothing can have come out.
       this.#deps.log.warn("nothing sent", { error, job: job.id, printer: reservation.printer });
-      evidence = { source: "quote", final: "aborted", sent: false, reasons: [following.signal.aborted ? stoppedByPerson : whyOf(error)] };
+      evidence = { source: "quote", final: "aborted", sent: false, reasons: [stopper() ? stoppedByPerson : whyOf(error)] };
     }
     const settled = await this.#settle(job.id, reservation, stoppedBy(evidence, stopper()));
     if (spoiled && settled.heldAgain && job.document) await this.#tellSpoiled(job.id, job.document);

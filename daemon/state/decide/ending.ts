@@ -5,6 +5,7 @@ import { copiesOf, impressionsInCopy, type SizeClass } from "../../domain/docume
 import { type Job, unexplained } from "../../domain/job.ts";
 import type { Actor, JobReport, JobRow, Row } from "../../domain/ledger.ts";
 import { money } from "../../domain/money.ts";
+import { isPool } from "../../domain/pool.ts";
 import { displayName } from "../../domain/printing.ts";
 import { type PriceLine, pricesFor, quote } from "../../domain/price.ts";
 import type { Savings } from "../../domain/saving.ts";
@@ -120,8 +121,12 @@ function tellEnd(view: View, owner: User, { job, ended, by, reason, printed }: E
     const { impressions, charged: amount, refunded } = printed;
     const printer = printed.printer && view.get(keys.printer(printed.printer));
     const at = printer ? { printer: displayName(printer) } : {};
-    if (refunded === undefined) tell(view, owner, "printed", { id: `${id} printed`, title, ...at, impressions, amount });
-    else tell(view, owner, "refunded", { id: `${id} refunded`, title, impressions, amount, refunded });
+    // At a pool the box chose the printer: without this message its owner would have to search.
+    const queue = view.get(keys.queue(job.queue));
+    const wasChosen = by.kind === "box" && queue !== undefined && isPool(queue);
+    const notify = wasChosen ? tellSurely : tell;
+    if (refunded === undefined) notify(view, owner, "printed", { id: `${id} printed`, title, ...at, impressions, amount });
+    else notify(view, owner, "refunded", { id: `${id} refunded`, title, ...(wasChosen ? at : {}), impressions, amount, refunded });
   } else if (ended === "canceled" && reason === "retention") {
     const sheets = notReleased(view, owner, job)?.["not-released"]?.sheets;
     tell(view, owner, "expired", { id: `${id} expired`, title, ...(sheets ? { facts: { sheets } } : {}) });

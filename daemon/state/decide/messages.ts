@@ -98,7 +98,7 @@ export function tell(view: View, user: User, event: NoticeEvent, facts: MessageC
   if (notice !== "none") leave(view, user, { ...facts, event, notice });
 }
 
-/** Notifies a user of a document that an administrator deleted, whatever notices they chose. */
+/** Notifies a user whatever notices they chose: of a document that an administrator deleted, or that came out at a pool. */
 export function tellSurely(view: View, user: User, event: NoticeEvent, facts: MessageContent): void {
   const notice = noticeOf(view, user, event);
   orderMessage(view, user, event, { ...facts, event, notice: "info", at: view.at }, true);

@@ -3,12 +3,13 @@ import { defined } from "../../domain/defined.ts";
 import { isName, type PriceName } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { zero } from "../../domain/money.ts";
+import { isPool } from "../../domain/pool.ts";
 import { comingAfter, type PriceProfile, type Prices, pricesAt } from "../../domain/price.ts";
 import type { Capabilities, Printer, Queue, Terminal } from "../../domain/printing.ts";
 import { mostProfiles, type ReaderProfiles } from "../../domain/reader-profile.ts";
 import type { Command } from "../commands.ts";
 import { keys } from "../keys.ts";
-import { levelOf, profiledFrom } from "../levels.ts";
+import { levelOf, poolsFrom, profiledFrom } from "../levels.ts";
 import type { View } from "../view.ts";
 import { endAlerts } from "./alerts.ts";
 import { audit } from "./users.ts";
@@ -120,7 +121,7 @@ export function removePrinter(command: Command<"remove-printer">, view: View): P
   return changed(view, command, "printer removed", command.printer);
 }
 
-/** Adds or changes a queue; only a pull queue has several printers. It becomes the default one where there is none. */
+/** Adds or changes a queue. It becomes the default one where there is none. */
 export function setQueue(command: Command<"set-queue">, view: View): Queue | Refusal {
   const before = view.get(keys.queue(command.queue.name));
   if (isStale(command, before)) return stale(command, "queue", command.queue.name);
@@ -128,7 +129,7 @@ export function setQueue(command: Command<"set-queue">, view: View): Queue | Ref
   const queue: Queue = { leastStrength: "named", tell: "auto", ...before, ...command.queue, version };
   if (!isName(queue.name)) return badName("queue");
   if (queue.printers.length === 0) return refuse("bad-input", { field: "printers", detail: "too-few", n: 1 });
-  if (queue.mode !== "pull" && queue.printers.length > 1) return refuse("bad-input", { field: "printers", detail: "one-printer" });
+  if (isPool(queue) && levelOf(view.get(keys.meta)) < poolsFrom) return refuse("upgrade-under-way");
   for (const name of queue.printers) if (!view.get(keys.printer(name))) return unknown("printer", name);
   view.put(keys.queue(queue.name), queue);
   if (command.makeDefault || !view.get(keys.defaultQueue)) view.put(keys.defaultQueue, queue.name);

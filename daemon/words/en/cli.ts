@@ -54,6 +54,7 @@ export const cli = {
   "cli.option.snmp-authentication": "That user's authentication method",
   "cli.option.price": "The price profile",
   "cli.option.printer": "The printer",
+  "cli.option.queue-printers": "The printer; several, with commas, make a pool",
   "cli.option.direct": "Prints right away",
   "cli.option.tracked": "Prints right away, never refused",
   "cli.option.pull": "Needs a card at one of these printers, separated by commas",

@@ -9,6 +9,10 @@ export const messages = {
     one: "“{title}” stopped after {n} page. You were refunded {refunded}.",
     other: "“{title}” stopped after {n} pages. You were refunded {refunded}.",
   },
+  "message.refunded-at": {
+    one: "“{title}” stopped at {printer} after {n} page. You were refunded {refunded}.",
+    other: "“{title}” stopped at {printer} after {n} pages. You were refunded {refunded}.",
+  },
   "message.expired": "“{title}” expired. Send it again to print it.",
   "message.expired.saved": {
     one: "“{title}” expired, and {n} sheet of paper was saved. Send it again to print it.",

@@ -12,6 +12,10 @@ export const messages: Translation<typeof source> = {
     one: "« {title} » s'est arrêté après {n} page. {refunded} remboursés.",
     other: "« {title} » s'est arrêté après {n} pages. {refunded} remboursés.",
   },
+  "message.refunded-at": {
+    one: "« {title} » s'est arrêté sur {printer} après {n} page. {refunded} remboursés.",
+    other: "« {title} » s'est arrêté sur {printer} après {n} pages. {refunded} remboursés.",
+  },
   "message.expired": "« {title} » a expiré. Renvoyez-le pour l'imprimer.",
   "message.expired.saved": {
     one: "« {title} » a expiré : {n} feuille de papier économisée. Renvoyez-le pour l'imprimer.",

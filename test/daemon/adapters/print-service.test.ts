@@ -42,9 +42,11 @@ function stage(
     present: { at: () => undefined },
     box: "box-1" as BoxId,
     arrivals,
+    pools: { release: () => assert.fail("no queue is a pool") },
     intake: {
       fresh: () => undefined,
       freshJobs: () => [],
+      furtherDocuments: () => [],
       whenSettled: async () => true,
       submit: async () => refusal,
     } as unknown as PrintServiceParts["intake"],

@@ -115,6 +115,44 @@ test("the documents may come before their control file, several on one connectio
   );
 });
 
+const fileOf = (kind: "\x02" | "\x03", name: string, content: string | Buffer) => [`${kind}${content.length} ${name}\n`, whole(content)];
+
+test("equal files of one job are copies, before or after their control file and beyond the letters of the alphabet", async (t) => {
+  const { port, jobs } = await stage(t, "lpd");
+  const names = Array.from({ length: 60 }, (_, i) => `df${i}sap`);
+  const list = fileOf("\x02", "cfA001sap", `Hsap\nPann\nJinvoice\n${names.map((name) => `l${name}\n`).join("")}`);
+  const files = names.flatMap((name) => fileOf("\x03", name, pcl));
+  const oneFile = fileOf("\x03", "dfA", pcl);
+  const thrice = fileOf("\x02", "cfA", "Pann\nldfA\nldfA\nldfA\n");
+  for (const parts of [
+    [...list, ...files],
+    [...files, ...list],
+    [...oneFile, ...oneFile, ...oneFile, ...thrice],
+  ])
+    assert.equal(await talk(port, "\x02hall\n", ...parts), "\0".repeat(parts.length + 1));
+  assert.deepEqual(
+    jobs().map(({ copies, document }) => [copies, document]),
+    [60, 60, 3].map((copies) => [copies, pcl]),
+  );
+});
+
+test("the files of a job are taken in the order of its control file, and none of a job that its client aborts", async (t) => {
+  const { port, jobs, service } = await stage(t, "lpd");
+  const submit = t.mock.method(service, "submit");
+  const list = fileOf("\x02", "cfA", "Pann\nldfA\nNone\nldfB\nNtwo\n");
+  await talk(port, "\x02hall\n", ...list, ...fileOf("\x03", "dfA", pdf), "\x01\n");
+  await talk(port, "\x02hall\n", ...list, ...fileOf("\x03", "dfB", pcl), ...fileOf("\x03", "dfA", pdf));
+  assert.deepEqual(
+    jobs().map(({ title }) => title),
+    ["one", "two"],
+  );
+  const [first] = service.jobs.values();
+  assert.deepEqual(
+    submit.mock.calls.map(({ arguments: [{ partOf }] }) => partOf),
+    [undefined, first?.job.id],
+  );
+});
+
 test("a document without a length ends with its client, who is answered all the same", async (t) => {
   const { port, jobs } = await stage(t, "lpd");
   const socket = connect(port, "127.0.0.1");

@@ -115,7 +115,9 @@ async function another(
   last: boolean,
 ): Promise<Answer> {
   const { sender, ticket, heldByClient } = job;
-  const submission = { queue, sender, ticket, heldByClient, title: titleOf(call, queue), ...alongWith(job) };
+  // One cover sheet comes before all of them.
+  const { coverSheet: _sheet, ...carried } = alongWith(job);
+  const submission = { queue, sender, ticket, heldByClient, title: titleOf(call, queue), partOf: job.id, ...carried };
   const outcome = await context.service.submit(submission, document.format, document.document);
   if (isRefusal(outcome)) return tellJob(call, context, outcome);
   return tellJob(call, context, last ? await context.service.closeJob(job.id) : job);

@@ -1,0 +1,36 @@
+// Keeps the documents of one client's job in their order. Each is a job of its own here, and a small one is inspected and converted
+// sooner than a large one before it.
+import { firstDocumentOf, type Job } from "../../domain/job.ts";
+
+type OrderedJob = Pick<Job, "id" | "number" | "partOf" | "printer">;
+
+/** Documents that go to different printers do not wait for each other. */
+const keyOf = (job: OrderedJob): string => `${firstDocumentOf(job)} ${job.printer ?? ""}`;
+
+/** Work that is under way for documents, by the client's job that they belong to. */
+export class DocumentOrder {
+  readonly #work = new Map<string, Set<{ readonly number: number; readonly done: Promise<unknown> }>>();
+
+  /** Later documents of the same job wait until `done` has settled. */
+  add(job: OrderedJob, done: Promise<unknown>): void {
+    const key = keyOf(job);
+    const work = this.#work.get(key) ?? new Set();
+    const entry = { number: job.number, done };
+    this.#work.set(key, work.add(entry));
+    const remove = (): void => {
+      work.delete(entry);
+      if (work.size === 0) this.#work.delete(key);
+    };
+    done.then(remove, remove);
+  }
+
+  /** Resolves once no work on an earlier document of the job is under way, or the signal aborts. */
+  async waitForEarlier(job: OrderedJob, signal?: AbortSignal): Promise<void> {
+    const aborted = new Promise((resolve) => signal?.addEventListener("abort", resolve, { once: true }));
+    while (!signal?.aborted) {
+      const earlier = [...(this.#work.get(keyOf(job)) ?? [])].filter(({ number }) => number < job.number);
+      if (earlier.length === 0) return;
+      await Promise.race([Promise.allSettled(earlier.map(({ done }) => done)), aborted]);
+    }
+  }
+}

@@ -1,0 +1,78 @@
+// A direct queue over several printers: the box goes round those that stand still, and sends no document twice.
+import assert from "node:assert/strict";
+import { describe, type TestContext, test } from "node:test";
+import { keyword } from "../../daemon/ipp/protocol/build.ts";
+import { operations, statuses } from "../../daemon/ipp/protocol/codes.ts";
+import { plainPdf } from "../../daemon/printing/documents/plain-pdf.ts";
+import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { type FakePrinterOptions, startFakePrinter } from "../fakes/printer.ts";
+import { printJob, type TestBox, until } from "./box-process.ts";
+import { heldJobs, person, printed, sharedHall } from "./hall.ts";
+
+const shared = sharedHall();
+const page = plainPdf(["BT /F 12 Tf 72 720 Td (Notes) Tj ET", "BT /F 12 Tf 72 720 Td (More) Tj ET"]);
+const withoutPaper = [keyword("printer-state-reasons", "media-empty-error")];
+
+/** A pool `name` over the printers `name-1` and `name-2`. */
+async function startPool(t: TestContext, name: string, options: FakePrinterOptions = {}) {
+  const { box } = await shared();
+  const [first, second] = await Promise.all([startFakePrinter(options), startFakePrinter()]);
+  t.after(() => Promise.all([first.close(), second.close()]));
+  for (const [i, { uri }] of [first, second].entries())
+    await box.client.call("PUT /api/v1/printers/{printer}", { params: { printer: `${name}-${i + 1}` }, body: { uri } });
+  const { uri } = await box.quoin("queue", "add", name, "--printer", `${name}-1,${name}-2`, "--trust", "127.0.0.1");
+  const print = (title: string, document = page) => printJob(String(uri), document, "amelie", title);
+  return { box, first, second, print };
+}
+
+const printerOf = (box: TestBox, title: string): Promise<string> =>
+  until(`"${title}" to be printed`, async () => (await printed(box, 0)).find((row) => row.title === title)?.printer);
+
+describe("a pool", () => {
+  test("sends nothing to a printer that ran out of paper a moment ago, and uses it again once it has some", async (t) => {
+    const { box, first, second, print } = await startPool(t, "paper");
+    const before = (await person(box)).balance;
+    first.say(withoutPaper, Number.POSITIVE_INFINITY);
+    await print("round it");
+    assert.equal(await printerOf(box, "round it"), "paper-2");
+    assert.deepEqual([first.jobs.length, second.paper.length, before - (await person(box)).balance], [0, 2, 1000]);
+
+    second.vanish();
+    await print("waits");
+    const [held] = await until("a price", async () => (await heldJobs(box)).filter(({ price }) => price).at(0) && heldJobs(box));
+    assert.equal(held?.title, "waits");
+    first.say([], 0);
+    assert.equal(await printerOf(box, "waits"), "paper-1");
+  });
+
+  test("tries the next printer where one refuses a job before its first byte", async (t) => {
+    const { box, first, second, print } = await startPool(t, "refusing");
+    first.refuse(operations.createJob, statuses.notPossible, 10);
+    await print("refused");
+    assert.equal(await printerOf(box, "refused"), "refusing-2");
+    first.refuse(operations.createJob, statuses.busy, 1000);
+    await print("not accepted");
+    assert.equal(await printerOf(box, "not accepted"), "refusing-2");
+    assert.deepEqual([first.documents.length, second.documents.length], [0, 2]);
+  });
+
+  test("leaves a jammed job where it is, and sends the next one to the other printer", async (t) => {
+    const { box, first, second, print } = await startPool(t, "jam");
+    first.jam(1);
+    await print("jammed");
+    await until("the jam", async () => first.paper.length === 1 || undefined);
+    await print("next");
+    assert.equal(await printerOf(box, "next"), "jam-2");
+    first.resume();
+    assert.equal(await printerOf(box, "jammed"), "jam-1");
+    assert.deepEqual([first.documents.length, second.documents.length], [1, 1]);
+  });
+
+  test("sends a colour document to the printer that has colour", async (t) => {
+    const { box, print } = await startPool(t, "mixed", { color: false });
+    await print("colour", testDocument("Colour"));
+    assert.equal(await printerOf(box, "colour"), "mixed-2");
+    await print("black");
+    assert.equal(await printerOf(box, "black"), "mixed-1");
+  });
+});
