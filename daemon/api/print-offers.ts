@@ -12,7 +12,7 @@ import { withCupsOptions } from "../print-servers/cups-options.ts";
 import type { printOfferRoutes } from "./contract/print-offers.ts";
 import type { Deps } from "./deps.ts";
 import type { Handlers } from "./handler.ts";
-import { countedUri } from "./print-servers.ts";
+import { countedUri } from "./print-logs.ts";
 
 /** Longest wait for a document to be read. A long one takes seconds, and its owner is waiting for paper. */
 const readWithinMs = 20_000;

@@ -15,10 +15,22 @@ export interface CountedPrint {
   readonly title: string;
   readonly impressions: number;
   readonly twoSided?: true;
+  /** Ids that a shorter log gave the same job: `impressions` includes what was counted under them. */
+  readonly earlier?: readonly JobId[];
 }
+
+/** Limit of `earlier`. */
+export const maxEarlierLines = 100;
+
+/** Reasons why a line of a log is not counted; each has its sentence. */
+export const skipReasons = ["not-understood", "no-pages", "too-old", "in-the-future", "through-box", "other-event"] as const;
+export type SkipReason = (typeof skipReasons)[number];
 
 /** Prints in one command: each leaves a row. */
 export const mostCountedAtOnce = 50;
 
 /** Prints older than this are not counted: they would change reports that were handed out long ago. */
 export const oldestCountedMs = 400 * 86_400_000;
+
+/** The sender's clock, or its time zone, may be ahead by this much: such a print is booked for now. */
+export const maxAheadMs = 86_400_000;

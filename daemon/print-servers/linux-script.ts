@@ -1,5 +1,6 @@
 // Writes the shell script that counts the queues of a Linux computer or CUPS server: it puts a backend before their own, which tells the box
 // what came out, and offers long documents to a cheaper printer. Needs curl.
+import { colorOptions, duplexOptions, sidesValues } from "./cups-options.ts";
 
 /** Encodes IPP requests to the CUPS of the computer: `lpadmin` would show passwords to every process, and has no count of a job's pages. */
 const ipp = String.raw`octal() { printf "\\$(printf %03o "$1")"; }
@@ -13,6 +14,20 @@ request() { # operation
 cups() { # path
   curl -s --max-time 10 --unix-socket "$socket" -H 'Content-Type: application/ipp' -H 'Authorization: PeerCred root' --data-binary @- "http://localhost$1"
 }`.replaceAll("\\${", "${");
+
+const duplex = duplexOptions.join("|");
+const oneSided = sidesValues["one-sided"].join("|");
+const twoSided = [...sidesValues["two-sided-long-edge"], ...sidesValues["two-sided-short-edge"], ".*booklet.*", ".*pamphlet.*"].join("|");
+
+/** Sets `defaults` to the driver's defaults for sides and colour, and `sides` as `withCupsOptions` would. */
+const sidesAndDefaults = String.raw`defaults=$(sed -n 's/^\*\(Default[A-Za-z0-9]*\): *\([A-Za-z0-9&]*\).*/\1=\2/p' "$PPD" 2> /dev/null |
+  grep -iE '^default(${duplex}|${colorOptions})=' | tr '\n' ' ')
+option() { # names
+  printf '%s %s\n' "$defaults" "$options" | sed 's/\\.//g' | tr ' A-Z' '\na-z' | sed -E 's/^no([^=]*)$/\1=false/; s/^[^=]+$/&=true/' |
+    grep -E "^($1)=(${oneSided}|${twoSided})\$" | tail -n 1 | grep .
+}
+sides=one-sided
+{ option '${duplex}' || option sides || option 'default(${duplex})'; } | grep -qE '=(${twoSided})$' && sides=two-sided-long-edge`;
 
 /** Runs as root for each document. Its answer is that of the printer's own backend. */
 const backend = String.raw`#!/bin/sh
@@ -44,7 +59,7 @@ field() { sed -n "s/.*\"$1\":\"\{0,1\}\([^,\"}]*\).*/\1/p"; }
 device=$(cat "$settings/devices/$PRINTER") || exit 4
 job=$1 user=$2 title=$(printf %s "$3" | tr '\n\t' '  ') copies=$4 options=$5
 original=$CUPS_REQUESTROOT/d$(printf %05d "$job")-001
-case "$options" in *sides=two-sided*) sides=two-sided-long-edge ;; *) sides=one-sided ;; esac
+${sidesAndDefaults}
 
 # Without a driver the pages are known now: later the printer's own backend has counted one for each copy.
 known=; [ $# -lt 6 ] || known=$(pages)
@@ -56,7 +71,7 @@ fi
 # Only the first file of a job would reach the other printer.
 if [ "$long" -gt 0 ] && [ "$known" -gt "$long" ] && [ ! -e "\${original%1}2" ]; then
   about="server=$(encoded "$server")&printer=$(encoded "$PRINTER")&login=$(encoded "$user")&title=$(encoded "$title")"
-  wanted=$(printf %s "$options" | sed 's/job-password=[^ ]*//')
+  wanted=$(printf %s "$defaults$options" | sed 's/job-password=[^ ]*//')
   offer=$(send "$original" "print-offers?$about&copies=$copies&options=$(encoded "$wanted")" | field job)
   waited=0
   while [ -n "$offer" ]; do
@@ -76,8 +91,11 @@ if [ $code -eq 0 ]; then
   # What the box did not take is sent with the next document.
   printf '%s %s %s [%s] total %s - %s %s - %s\n' "$PRINTER" "$user" "$job" "$(date '+%d/%b/%Y:%H:%M:%S %z')" "\${known:-$(pages)}" "$server" "$title" "$sides" >> "$settings/unsent"
   if mv "$settings/unsent" "$settings/sending.$$" 2> /dev/null; then
-    send "$settings/sending.$$" "print-logs?server=$(encoded "$server")" > /dev/null ||
-      { cat "$settings/sending.$$" >> "$settings/unsent"; echo "WARNING: Printed, but not counted yet: the box did not take the count." >&2; }
+    if answer=$(send "$settings/sending.$$" "print-logs?server=$(encoded "$server")"); then
+      printf '%s\n' "$answer" | grep -oE '"(sentence|text)":"([^"\\]|\\.)*' | sed 's/^"[a-z]*":"/WARNING: Not counted: /' >&2
+    else
+      cat "$settings/sending.$$" >> "$settings/unsent"; echo "WARNING: Printed, but not counted yet: the box did not take the count." >&2
+    fi
     rm -f "$settings/sending.$$"
   fi
 fi
@@ -126,7 +144,7 @@ chmod 700 "$backends/quoin"
 for queue; do
   device=$(awk -v queue="$queue>" '/^<(Default)?Printer /{ found = ($2 == queue) } found && /^DeviceURI /{ print substr($0, 11); exit }' "$cups/printers.conf" | sed 's/\\\\#/#/g')
   case "$device" in
-    '') echo "$queue: not found" >&2; exit 1 ;;
+    '') echo "$queue: not found. For a class, name its printers." >&2; exit 1 ;;
     quoin:*) ;;
     *) printf '%s\\n' "$device" > "$settings/devices/$queue"; point "$queue" "quoin:/$queue" ;;
   esac

@@ -71,6 +71,68 @@ export function undoScript(printers: readonly RedirectedPrinter[]): string {
   ]);
 }
 
+/** Windows gives the log 1 MB, and then overwrites its oldest events. A log that is set to keep them drops the new ones instead. */
+const prepareLog = `$log = 'Microsoft-Windows-PrintService/Operational'
+wevtutil set-log $log /enabled:true /quiet:true
+$archives = @()
+try {
+  $settings = Get-WinEvent -ListLog $log
+  if ($settings.MaximumSizeInBytes -lt 64MB) { wevtutil set-log $log /maxsize:67108864 }
+  if ("$($settings.LogMode)" -eq 'Retain') { wevtutil set-log $log /retention:true /autobackup:true }
+  if ($LASTEXITCODE) { throw "wevtutil ended with code $LASTEXITCODE" }
+  $folder = Split-Path ([Environment]::ExpandEnvironmentVariables($settings.LogFilePath))
+  $archives = @(Get-ChildItem $folder -Filter 'Archive-*PrintService*Operational*.evtx' | Sort-Object Name)
+} catch { Write-Warning "The print log could not be set up, and may lose events when it is full: $_" }`;
+
+/**
+ * Sets `$prints` to the events after the last one that was sent. Record numbers begin anew in a log that was cleared, so that event is known
+ * by its time as well. Where it is gone, all are sent: the box counts each once.
+ */
+const findNewPrints = `function Get-Prints([hashtable]$filter) {
+  try { Get-WinEvent -FilterHashtable ($filter + @{ Id = 307 }) -Oldest }
+  catch { if ($_.FullyQualifiedErrorId -notlike 'NoMatchingEventsFound*') { throw } }
+}
+function Get-Mark($print) { "$($print.RecordId) $($print.TimeCreated.ToUniversalTime().Ticks)" }
+function Find-Mark($prints) {
+  for ($i = $prints.Count - 1; $i -ge 0; $i--) { if ((Get-Mark $prints[$i]) -eq $last) { break } }
+  $i
+}
+$markFile = Join-Path (Join-Path $env:ProgramData 'Quoin') 'last-event.txt'
+$last = if (Test-Path $markFile) { "$(Get-Content $markFile)".Trim() } else { '' }
+$prints = @(Get-Prints @{ LogName = $log })
+$sent = Find-Mark $prints
+for ($i = $archives.Count - 1; $i -ge 0 -and $sent -lt 0; $i--) {
+  $prints = @(Get-Prints @{ Path = $archives[$i].FullName }) + $prints
+  $sent = Find-Mark $prints
+}
+if ($last -and $sent -lt 0) {
+  Write-Warning 'The print log was cleared or overwritten since the last run. Documents printed in between may be missing.'
+  Remove-Item $markFile
+}
+$prints = @($prints | Select-Object -Skip ($sent + 1))`;
+
+/** Sends at least once, and notes each part that the box took. */
+const sendPrints = `$headers = @{ Authorization = "Bearer $Key" }
+$counted = 0
+$next = 0
+do {
+  $part = @(if ($prints.Count -gt 0) { $prints[$next..([Math]::Min($next + 500, $prints.Count) - 1)] })
+  $body = [Text.Encoding]::UTF8.GetBytes((($part | ForEach-Object { $_.ToXml() }) -join "\`n") + "\`n")
+  $answer = Invoke-RestMethod -Method Post -Uri "$Box/api/v1/print-logs" -Headers $headers -ContentType 'application/octet-stream' -Body $body
+  $counted += $answer.counted
+  foreach ($skipped in $answer.skipped) {
+    if ($skipped.reason -eq 'through-box') { Write-Output $skipped.sentence; continue }
+    Write-Warning $skipped.sentence
+    foreach ($line in $skipped.lines) { Write-Warning "  $($line.text)" }
+  }
+  if ($part.Count -gt 0) {
+    New-Item -ItemType Directory -Force (Split-Path $markFile) | Out-Null
+    Set-Content $markFile (Get-Mark $part[-1])
+  }
+  $next += $part.Count
+} while ($next -lt $prints.Count)
+Write-Output "OK  $counted documents counted"`;
+
 /**
  * Sends what the computer printed since the last time, also where that is nothing: a first run by hand tries the box and the key. Group
  * policy runs it as a scheduled task. `authority`: in DER, where the box vouches for itself.
@@ -83,19 +145,5 @@ export const countingScript = (address: string, authority?: Buffer): string =>
     "$ErrorActionPreference = 'Stop'",
     ...(authority ? trust(authority).trimEnd().split("\n") : []),
     "[Net.ServicePointManager]::SecurityProtocol = [Net.SecurityProtocolType]::Tls12",
-    "$log = 'Microsoft-Windows-PrintService/Operational'",
-    "wevtutil set-log $log /enabled:true /quiet:true",
-    "$mark = Join-Path $env:ProgramData 'Quoin\\last-print.txt'",
-    "$last = if (Test-Path $mark) { [long](Get-Content $mark) } else { 0 }",
-    "$prints = @(Get-WinEvent -FilterHashtable @{ LogName = $log; Id = 307 } -Oldest -ErrorAction SilentlyContinue)",
-    "# A log that was cleared begins anew.",
-    "if ($prints.Count -gt 0 -and $prints[-1].RecordId -lt $last) { $last = 0 }",
-    "$prints = @($prints | Where-Object { $_.RecordId -gt $last } | Select-Object -First 1000)",
-    '$body = [Text.Encoding]::UTF8.GetBytes((($prints | ForEach-Object { $_.ToXml() }) -join "`n") + "`n")',
-    '$headers = @{ Authorization = "Bearer $Key" }',
-    "$answer = Invoke-RestMethod -Method Post -Uri \"$Box/api/v1/print-logs\" -Headers $headers -ContentType 'application/octet-stream' -Body $body",
-    'Write-Output "OK  $($answer.counted) documents counted"',
-    "if ($prints.Count -eq 0) { exit 0 }",
-    "New-Item -ItemType Directory -Force (Split-Path $mark) | Out-Null",
-    "Set-Content $mark $prints[-1].RecordId",
+    ...[prepareLog, findNewPrints, sendPrints].flatMap((part) => part.split("\n")),
   ]);

@@ -12,7 +12,7 @@ import { testDocument } from "../../daemon/printing/printers/calibration.ts";
 import { savedQueues, startPrintServer } from "../fakes/cups-server.ts";
 import { noCupsd } from "../fakes/cupsd.ts";
 import { until } from "./box-process.ts";
-import { heldJobs, ownHall, pricedJobs, printed } from "./hall.ts";
+import { hall, heldJobs, ownHall, pricedJobs, printed } from "./hall.ts";
 
 const run = promisify(execFile);
 
@@ -104,6 +104,43 @@ test("a desk printer is counted, and a long document is offered a cheaper printe
 
   await count(2, "--undo", "bureau");
   assert.equal(await savedQueues(computer), before);
+});
+
+test("the desk script counts sheets by the driver's option, by sides, and by the driver's default", { skip: noCupsd() }, async (t) => {
+  const sink = createServer((socket) => void socket.resume().on("error", () => undefined));
+  await once(sink.listen(0, "127.0.0.1"), "listening");
+  t.after(() => void sink.close());
+  const { box } = await hall(t);
+  const device = `socket://127.0.0.1:${(sink.address() as AddressInfo).port}/?waiteof=false&snmp=false`;
+  const model = "drv:///sample.drv/generic.ppd";
+  const computer = await startPrintServer([
+    { name: "simple", device, model, more: ["-o", "Option1=True", "-o", "Duplex=None"] },
+    { name: "double", device, model, more: ["-o", "Option1=True", "-o", "Duplex=DuplexNoTumble"] },
+  ]);
+  t.after(() => computer.close());
+  await savedQueues(computer);
+  await writeFile(computer.at("count.sh"), linuxScript(box.ready.http ?? ""));
+  await writeFile(computer.at("essay.pdf"), testDocument("Essay"));
+  const key = String((await box.quoin("api-key", "add", "counting", "--scopes", "counting"))["token"]);
+  const places = { CUPS: computer.at("etc"), SOCKET: computer.at("socket"), BACKENDS: computer.at("bin/backend") };
+  await run("sh", [computer.at("count.sh"), key, "simple", "double"], { env: { PATH: process.env["PATH"], ...places } });
+
+  const jobs = [
+    ["simple", "Duplex=DuplexTumble", true],
+    ["simple", "ARDuplex=DuplexNoTumble", true],
+    ["simple", "sides=two-sided-long-edge", true],
+    ["simple", "sides=two-sided-long-edge Duplex=None", false],
+    ["simple", "note='not Duplex=DuplexTumble'", false],
+    ["double", "fit-to-page", true],
+    ["double", "Duplex=None", false],
+  ] as const;
+  for (const [queue, options] of jobs)
+    await run("lp", ["-h", computer.at("socket"), "-U", "Jean Dupont", "-d", queue, "-o", options, computer.at("essay.pdf")]);
+  const rows = await printed(box, jobs.length);
+  assert.deepEqual(
+    Object.fromEntries(rows.map(({ number, named, impressions, sheets }) => [number, [named, sheets < impressions]])),
+    Object.fromEntries(jobs.map(([, , isTwoSided], i) => [i + 1, ["Jean Dupont", isTwoSided]])),
+  );
 });
 
 const waiting = async (socket: string): Promise<string> => (await run("lpstat", ["-h", socket, "-o"])).stdout;

@@ -86,7 +86,8 @@ test("queues of a Windows server are set up in the console and charge their send
   assert.deepEqual([row?.login, row?.strength, row?.impressions, row?.charged], ["amelie", "bound", 3, 3000]);
   assert.match(Buffer.concat(paper).toString("latin1"), /%PDF/);
 
-  await bring("prints.xml", event307(Date.now() - 60_000));
+  await bring("prints.xml", `${event307(Date.now() - 60_000)}<Event><EventID>307</EventID></Event><Event><EventID>805</EventID></Event>`);
+  await page.getByRole("region", { name: "Non compté" }).getByText("2: EventID 307").waitFor();
   await page.getByText(/Pages comptées\s:\s14/).waitFor();
   const counted = (await printed(box, 2)).find(({ title }) => title === "Lettre");
   assert.deepEqual([counted?.login, counted?.impressions, counted?.charged, counted?.verified], ["amelie", 14, 0, false]);

@@ -14,8 +14,8 @@ export interface CupsServer {
   readonly pid: number;
   /** Ends as if its power was cut. */
   kill(): Promise<void>;
-  /** Starts again on the same files. */
-  restart(): Promise<void>;
+  /** Starts again on the same files, with these variables added to its environment. */
+  restart(variables?: Readonly<Record<string, string>>): Promise<void>;
   close(): Promise<void>;
 }
 
@@ -73,8 +73,11 @@ export async function startCupsServer(policy: readonly string[] = openPolicy): P
     ...policy,
   ];
   await writeFile(at("etc/cupsd.conf"), `${server.join("\n")}\n`);
-  const start = () => {
-    const child = spawn("/usr/sbin/cupsd", ["-f", "-c", at("etc/cupsd.conf"), "-s", at("etc/cups-files.conf")], { stdio: "ignore" });
+  const start = (variables = {}) => {
+    const child = spawn("/usr/sbin/cupsd", ["-f", "-c", at("etc/cupsd.conf"), "-s", at("etc/cups-files.conf")], {
+      stdio: "ignore",
+      env: { ...process.env, ...variables },
+    });
     return { child, ended: new Promise((resolve) => child.once("exit", resolve)) };
   };
   let running = start();
@@ -82,8 +85,8 @@ export async function startCupsServer(policy: readonly string[] = openPolicy): P
     running.child.kill("SIGKILL");
     await running.ended;
   };
-  const restart = async (): Promise<void> => {
-    running = start();
+  const restart: CupsServer["restart"] = async (variables) => {
+    running = start(variables);
     await untilRuns("lpstat", ["-h", at("socket"), "-r"], /is running/);
   };
   const close = async (): Promise<void> => {

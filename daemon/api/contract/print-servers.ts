@@ -1,5 +1,6 @@
 // Windows print servers whose queues print through a box; and logs of what servers and computers print by themselves.
 import { z } from "zod";
+import { skipReasons } from "../../domain/counted-print.ts";
 import { routes } from "./route.ts";
 import { queueName, text } from "./shapes.ts";
 
@@ -24,6 +25,24 @@ export const windowsQueue = z
   })
   .meta({ id: "WindowsQueue" });
 export type WindowsQueueView = z.output<typeof windowsQueue>;
+
+const printLogAnswer = z.object({
+  found: z.int(),
+  counted: z.int(),
+  impressions: z.int(),
+  printers: z.array(z.string()).describe("printers that were added for it"),
+  skipped: z
+    .array(
+      z.object({
+        reason: z.enum(skipReasons),
+        count: z.int(),
+        sentence: z.string(),
+        lines: z.array(z.object({ line: z.int(), text: z.string() })).describe("the first twenty; in XML, events are numbered"),
+      }),
+    )
+    .describe("lines that were not counted, by reason"),
+});
+export type PrintLogAnswer = z.output<typeof printLogAnswer>;
 
 /** Names of Windows have at most 220 characters. */
 const windowsName = z.string().min(1).max(256);
@@ -65,12 +84,7 @@ export const printServerRoutes = routes({
     summary:
       "Count what a print server or a computer printed by itself: its log with event 307 (XML), or the page_log of CUPS. Nothing is charged, and a log that comes twice counts once",
     query: z.strictObject({ server: text.exactOptional().describe("name of the server, for logs that do not say it") }),
-    answer: z.object({
-      found: z.int(),
-      counted: z.int(),
-      impressions: z.int(),
-      printers: z.array(z.string()).describe("printers that were added for it"),
-    }),
+    answer: printLogAnswer,
     document,
   },
 });

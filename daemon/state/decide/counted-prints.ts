@@ -1,5 +1,5 @@
 // Records documents that were printed without a box: in the ledger with their price, which is not charged.
-import { type CountedPrint, mostCountedAtOnce } from "../../domain/counted-print.ts";
+import { type CountedPrint, maxEarlierLines, mostCountedAtOnce } from "../../domain/counted-print.ts";
 import { packCounts, type PackedFacts, plainTicket } from "../../domain/document.ts";
 import type { PriceProfile } from "../../domain/price.ts";
 import { pricesFor, quote } from "../../domain/price.ts";
@@ -11,7 +11,7 @@ import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Command } from "../commands.ts";
 import { keys } from "../keys.ts";
 import type { Stamp, View } from "../view.ts";
-import { endJob, hasEnded } from "./ending.ts";
+import { endingOf, endJob, hasEnded } from "./ending.ts";
 import type { EarlierRows } from "./repeat.ts";
 
 export interface CountingAnswer {
@@ -24,10 +24,17 @@ export function countPrints(command: Command<"count-prints">, view: View, _stamp
   if (!printer) return refuse("no-such-thing", { kind: "printer", name: command.printer });
   if (command.prints.length > mostCountedAtOnce) return refuse("bad-input", { field: "prints", detail: "too-many", n: mostCountedAtOnce });
   const profile = view.get(keys.price(printer.price));
-  const fresh = command.prints.filter(({ job }) => !hasEnded(view, job, past));
+  // Two exports that overlap, sent as one file, have the same print twice.
+  const fresh = [...new Map(command.prints.map((print) => [print.job, print])).values()]
+    .filter(({ job }) => !hasEnded(view, job, past))
+    .map((print) => ({ ...print, impressions: print.impressions - countedEarlier(view, print, past) }))
+    .filter(({ impressions }) => impressions > 0);
   for (const print of fresh) view.part(print.at, (part) => record(command, part, { printer, profile, print }));
   return { counted: fresh.length, impressions: fresh.reduce((sum, { impressions }) => sum + impressions, 0) };
 }
+
+const countedEarlier = (view: View, { earlier = [] }: CountedPrint, past: EarlierRows): number =>
+  earlier.slice(-maxEarlierLines).reduce((sum, job) => sum + (endingOf(view, job, past)?.impressions ?? 0), 0);
 
 interface PrintRecord {
   readonly printer: Printer;

@@ -93,6 +93,25 @@ export const printServers = {
   "print-servers.counted.drop": "Or drop it here: XML or page_log.",
   "print-servers.counted.none": "No print found in this log.",
   "print-servers.counted.done": "New documents: {n} of {found}. Pages counted: {pages}.",
+  "print-log.skipped.not-understood": {
+    one: "{n} line was not understood. Check the format of the log.",
+    other: "{n} lines were not understood. Check the format of the log.",
+  },
+  "print-log.skipped.no-pages": {
+    one: "{n} document has no pages in the log: it failed, or its queue counts none.",
+    other: "{n} documents have no pages in the log: they failed, or their queue counts none.",
+  },
+  "print-log.skipped.too-old": { one: "{n} document is over 400 days old.", other: "{n} documents are over 400 days old." },
+  "print-log.skipped.in-the-future": {
+    one: "{n} document is dated in the future. Check the computer's clock.",
+    other: "{n} documents are dated in the future. Check the computer's clock.",
+  },
+  "print-log.skipped.through-box": {
+    one: "{n} document went to one of the box's queues, which counts it.",
+    other: "{n} documents went to the box's queues, which count them.",
+  },
+  "print-log.skipped.other-event": { one: "{n} event is not a print (307).", other: "{n} events are not prints (307)." },
+  "print-log.skipped": "Left out",
   "windows-server.why.cable": "Only counted: plugged into the server",
   "windows-server.why.file": "Not a printer",
   "windows-server.why.announced": "Only counted: give it a TCP/IP port (now WSD)",

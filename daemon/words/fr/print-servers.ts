@@ -97,6 +97,28 @@ export const printServers: Translation<typeof english> = {
   "print-servers.counted.drop": "Ou déposez-le ici : XML ou page_log.",
   "print-servers.counted.none": "Aucune impression dans ce journal.",
   "print-servers.counted.done": "Documents nouveaux : {n} sur {found}. Pages comptées : {pages}.",
+  "print-log.skipped.not-understood": {
+    one: "{n} ligne non reconnue. Vérifiez le format du journal.",
+    other: "{n} lignes non reconnues. Vérifiez le format du journal.",
+  },
+  "print-log.skipped.no-pages": {
+    one: "{n} document sans pages dans le journal : échec, ou file sans comptage.",
+    other: "{n} documents sans pages dans le journal : échec, ou file sans comptage.",
+  },
+  "print-log.skipped.too-old": { one: "{n} document a plus de 400 jours.", other: "{n} documents ont plus de 400 jours." },
+  "print-log.skipped.in-the-future": {
+    one: "{n} document est daté dans le futur. Vérifiez l'heure de l'ordinateur.",
+    other: "{n} documents sont datés dans le futur. Vérifiez l'heure de l'ordinateur.",
+  },
+  "print-log.skipped.through-box": {
+    one: "{n} document est passé par une file du boîtier, qui le compte déjà.",
+    other: "{n} documents sont passés par les files du boîtier, qui les compte déjà.",
+  },
+  "print-log.skipped.other-event": {
+    one: "{n} événement n'est pas une impression (307).",
+    other: "{n} événements ne sont pas des impressions (307).",
+  },
+  "print-log.skipped": "Non compté",
   "windows-server.why.cable": "Comptée seulement : branchée au serveur",
   "windows-server.why.file": "Pas une imprimante",
   "windows-server.why.announced": "Comptée seulement : donnez-lui un port TCP/IP (WSD actuellement)",

@@ -19,6 +19,19 @@ test("pages, grey, sides and paper are read by the names of IPP and of drivers",
     ["noHPColorAsGray", {}],
     ["sides=two-sided-short-edge", { sides: "two-sided-short-edge" }],
     ["Duplex=DuplexNoTumble", { sides: "two-sided-long-edge" }],
+    ["sides=one-sided JCLDuplex=DuplexTumble", { sides: "two-sided-short-edge" }],
+    ["sides=two-sided-long-edge Duplex=None", {}],
+    ["DefaultDuplex=DuplexNoTumble", { sides: "two-sided-long-edge" }],
+    ["DefaultDuplex=DuplexNoTumble sides=one-sided", {}],
+    ["KMDuplex=2Sided", { sides: "two-sided-long-edge" }],
+    ["OptionDuplex=True SECReverseDuplex=True", {}],
+    ["ARCMode=CMBW", { color: "monochrome" }],
+    ["ColorMode=FalseM", { color: "monochrome" }],
+    ["BLW=TrueM", { color: "monochrome" }],
+    ["OKControl=Gray", { color: "monochrome" }],
+    ["DefaultColorModel=Gray print-color-mode=color", { color: "monochrome" }],
+    ["DefaultColorModel=Gray print-color-mode=monochrome ColorModel=CMYK", {}],
+    ["BRImprovedGray=True GrayProfile=On ARwmColor=WmGray BRColorMode=False", {}],
     ["media=Tray1,A3", { media: "iso_a3_297x420mm" }],
     ["media=na_letter_8.5x11in", { media: "na_letter_8.5x11in" }],
     ["PageSize=A4.Fullbleed", { media: "iso_a4_210x297mm" }],
@@ -27,6 +40,15 @@ test("pages, grey, sides and paper are read by the names of IPP and of drivers",
 });
 
 test("options that another printer cannot be told make no ticket", () => {
-  for (const options of ["page-set=odd", "page-ranges=9-2", "PageSize=EnvDL", "media=Custom.10x15cm", "finishings=4", "booklet", "mirror"])
+  for (const options of [
+    "page-set=odd",
+    "page-ranges=9-2",
+    "PageSize=EnvDL",
+    "media=Custom.10x15cm",
+    "finishings=4",
+    "booklet",
+    "mirror",
+    "ARDuplex=DuplexPamphletLeft",
+  ])
     assert.equal(ticketOf(options), undefined, options);
 });

@@ -102,6 +102,8 @@ export const frenchNotes: Readonly<Record<string, string>> = {
   "how far it is controlled, as its trial copies showed": "jusqu'où il est contrôlé, d'après ses copies d'essai",
   "name of the server, for logs that do not say it": "nom du serveur, pour les journaux qui ne le disent pas",
   "name or address at which it answers SNMP": "nom ou adresse où il répond en SNMP",
+  "lines that were not counted, by reason": "lignes non comptées, par motif",
+  "the first twenty; in XML, events are numbered": "les vingt premières ; en XML, ce sont les événements qui sont numérotés",
   "printers that were added for it": "imprimantes ajoutées pour lui",
   "taken: it prints, or printed, at the other printer": "taken : elle s'imprime, ou s'est imprimée, à l'autre imprimante",
   "where the box takes LPR; absent: it does not": "là où le boîtier reçoit du LPR ; absent : il n'en reçoit pas",
