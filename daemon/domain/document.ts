@@ -73,6 +73,8 @@ export interface DocumentFacts {
   readonly estimated?: true;
   /** Absent: no driver wrote anything into it that matters. */
   readonly driver?: DriverSettings;
+  /** A PDF with layers or faulty annotations: Ghostscript gets it as the inspector has corrected it. */
+  readonly needsCorrection?: true;
   /** The engine that looked, such as "poppler" or "pdfium". */
   readonly engine: string;
 }

@@ -65,6 +65,7 @@ export function makeFirst({ accounting, conversion, toPdf, log }: MakingFirst, d
       const asked = { ...pdf, ticket: told, format };
       return engines.includes("ghostscript") ? deliverMade(making, asked, ...rest) : deliver(asked, ...rest);
     };
-    return engines.includes("rasters") ? withPdf(order, reservation, toPdf, signal, next) : next(order);
+    const needsPdf = engines.includes("rasters") || (facts.needsCorrection && order.format === "application/pdf");
+    return needsPdf ? withPdf(order, reservation, toPdf, signal, next) : next(order);
   };
 }

@@ -94,6 +94,8 @@ export async function toPdf(
   { sandbox, found }: PdfMakers,
   limits: PdfLimits,
 ): Promise<HeldDocument | Refusal> {
+  // A copy, to which the inspection appends its corrections.
+  if (format === "application/pdf") return holdDocument([wholeOf(document)], { mostBytes: limits.mostBytes, directory: memoryFiles });
   const [path, maker] = [found[format], makers[format]];
   if (path === undefined || maker === undefined) return refuse("document-format-not-supported");
   const made = await maker(document, path, sandbox, limits, found);

@@ -46,7 +46,7 @@ export function parseAnswer(payload: Uint8Array, mostPages: number): Answer | un
 function parseFound(value: unknown, mostPages: number): DocumentFacts | Refusal | undefined {
   if (!isObject(value)) return undefined;
   if ("refused" in value) return refusals.has(value.refused) ? refuse(value.refused as RefusalCode, parseNumbers(value.with)) : undefined;
-  const { pages, copiesInside, sidesInside, mediaInside, across, odd, estimated, driver, engine } = value;
+  const { pages, copiesInside, sidesInside, mediaInside, across, odd, estimated, driver, needsCorrection, engine } = value;
   if (!Array.isArray(pages) || pages.length < 1 || pages.length > mostPages || !pages.every(isPage)) return undefined;
   if (!Number.isInteger(copiesInside) || Number(copiesInside) < 1 || Number(copiesInside) > mostCopies) return undefined;
   if (typeof engine !== "string" || engine.length > longestEngine) return undefined;
@@ -61,6 +61,7 @@ function parseFound(value: unknown, mostPages: number): DocumentFacts | Refusal 
     ...(isSize(odd) ? { odd } : {}),
     ...(estimated === true ? { estimated } : {}),
     ...(isObject(driver) ? { driver: parseDriver(driver, pages.length) } : {}),
+    ...(needsCorrection === true ? { needsCorrection } : {}),
     engine,
   };
 }

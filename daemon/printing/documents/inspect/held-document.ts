@@ -1,6 +1,6 @@
 // Holds a document's plain bytes during inspection: in memory while small, then in a file without a name in memory (tmpfs). Nothing is left
 // after kill −9, and nothing reaches a disk.
-import { closeSync, constants, openSync, readSync, writeSync } from "node:fs";
+import { closeSync, constants, ftruncateSync, openSync, readSync, writeSync } from "node:fs";
 import { type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { ByteSource } from "./pdf-syntax.ts";
 
@@ -9,6 +9,8 @@ export interface HeldDocument extends ByteSource {
   slice(start: number, end: number): Uint8Array;
   copyTo(target: Uint8Array): void;
   append(bytes: Uint8Array): void;
+  /** Takes back what was appended beyond this length. */
+  truncate(length: number): void;
   /** A file that can be read from any place, for programs that open /proc/self/fd/N. Throws when the machine has no memory file system. */
   file(): number;
   close(): void;
@@ -90,6 +92,11 @@ class BufferedHeldDocument implements HeldDocument {
       this.#memory.set(bytes, this.#length);
     }
     this.#length += bytes.length;
+  }
+
+  truncate(length: number): void {
+    this.#length = Math.min(this.#length, length);
+    if (this.#fd !== undefined) ftruncateSync(this.#fd, this.#length);
   }
 
   slice(start: number, end: number): Uint8Array {

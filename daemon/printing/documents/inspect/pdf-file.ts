@@ -13,6 +13,7 @@ import {
   PdfDamage,
   type PdfDict,
   PdfLocked,
+  type PdfRef,
   PdfScanner,
   PdfTooLarge,
   type PdfValue,
@@ -82,6 +83,22 @@ export class PdfFile implements ObjectReader {
       at = this.#load(at.ref);
     }
     return at;
+  }
+
+  /** Follows a path of keys from a value. null where an entry is missing or cannot be read: engines pass over those, too. */
+  lookUp(start: PdfValue | undefined, ...path: readonly string[]): PdfValue {
+    try {
+      return path.reduce<PdfValue>((value, key) => (isDict(value) ? this.resolve(value.get(key)) : null), this.resolve(start));
+    } catch (error) {
+      if (error instanceof PdfDamage) return null;
+      throw error;
+    }
+  }
+
+  /** The plain bytes of a string in the object `holder`. Strings in object streams were decrypted with their stream (§7.6.1). */
+  decryptString(bytes: Uint8Array, holder: PdfRef | undefined): Uint8Array {
+    const entry = holder && this.xref.entries.get(holder.ref);
+    return this.#open && holder && entry && entry.pack === undefined ? this.#open(holder.ref, entry.gen, bytes) : bytes;
   }
 
   #load(ref: number): PdfValue {

@@ -1,45 +1,116 @@
-// Hides the layers of a PDF that are not printed (ISO 32000-1 §8.11): a red "Draft" for the screen, a form's hints. poppler draws those
-// too.
+// Decides which layers of a PDF are printed (ISO 32000-1 §8.11), and says so in the plainest form. Readers differ about the others:
+// poppler and Ghostscript pass over what a layer says of print, and Ghostscript draws forms and annotations of hidden layers.
 import type { PdfFile } from "./pdf-file.ts";
-import { isArray, isDict, isName, isRef, PdfDamage, type PdfDict, type PdfRef, type PdfValue } from "./pdf-syntax.ts";
+import type { Correction } from "./pdf-mend.ts";
+import { isArray, isDict, isName, isRef, type PdfDict, type PdfRef, type PdfValue } from "./pdf-syntax.ts";
 
-/** The catalog with each layer switched as in print; undefined where no layer says how it is printed. */
-export function layersAsPrinted(file: PdfFile, catalog: PdfDict): PdfDict | undefined {
-  try {
-    const layers = file.resolve(catalog.get("OCProperties"));
-    const usual = isDict(layers) ? file.resolve(layers.get("D")) : null;
-    if (!isDict(layers) || !isDict(usual)) return undefined;
-    const all = refsOf(file, layers.get("OCGs"));
-    const printed = new Map(all.map((layer) => [layer.ref, isPrinted(file, layer)]));
-    if (![...printed.values()].some((each) => each !== undefined)) return undefined;
-    const switched = (key: "ON" | "OFF"): readonly PdfRef[] => [
-      ...refsOf(file, usual.get(key)).filter(({ ref }) => printed.get(ref) === undefined),
-      ...all.filter(({ ref }) => printed.get(ref) === (key === "ON")),
-    ];
-    const asPrinted = new Map<string, PdfValue>([...usual, ["ON", switched("ON")], ["OFF", switched("OFF")]]);
-    return new Map([...catalog, ["OCProperties", new Map([...layers, ["D", asPrinted]])]]);
-  } catch (error) {
-    if (error instanceof PdfDamage) return undefined;
-    throw error;
+/** Terms of one visibility expression that are evaluated; the nesting check refuses a document whose expressions do not end. */
+const maxTerms = 1_000;
+
+const emptyForm: PdfDict = new Map<string, PdfValue>([
+  ["Type", { name: "XObject" }],
+  ["Subtype", { name: "Form" }],
+  ["BBox", [0, 0, 1, 1]],
+]);
+
+export class PdfLayers {
+  readonly #file: PdfFile;
+  readonly #catalog: PdfDict;
+  readonly #layers: readonly PdfRef[];
+  /** Whether each layer is printed, by its object number. */
+  readonly #printed = new Map<number, boolean>();
+
+  constructor(file: PdfFile, catalog: PdfDict) {
+    this.#file = file;
+    this.#catalog = catalog;
+    const properties = catalog.get("OCProperties");
+    this.#layers = this.#listRefs(file.lookUp(properties, "OCGs"));
+    const startsOn = !isName(file.lookUp(properties, "D", "BaseState"), "OFF");
+    const on = new Set(this.#listRefs(file.lookUp(properties, "D", "ON")).map(({ ref }) => ref));
+    const off = new Set(this.#listRefs(file.lookUp(properties, "D", "OFF")).map(({ ref }) => ref));
+    for (const layer of this.#layers) {
+      const state = file.lookUp(layer, "Usage", "Print", "PrintState") ?? file.lookUp(layer, "Usage", "View", "ViewState");
+      this.#printed.set(layer.ref, isName(state) ? state.name !== "OFF" : !off.has(layer.ref) && (startsOn || on.has(layer.ref)));
+    }
   }
-}
 
-const refsOf = (file: PdfFile, value: PdfValue | undefined): readonly PdfRef[] => {
-  const all = file.resolve(value);
-  return isArray(all) ? all.filter(isRef) : [];
-};
-
-/** Says whether a layer is printed: by its own word for print, else by that for the screen; undefined where it has neither. */
-function isPrinted(file: PdfFile, layer: PdfRef): boolean | undefined {
-  const dict = file.resolve(layer);
-  const usage = isDict(dict) ? file.resolve(dict.get("Usage")) : null;
-  for (const [key, state] of [
-    ["Print", "PrintState"],
-    ["View", "ViewState"],
-  ] as const) {
-    const said = isDict(usage) ? file.resolve(usage.get(key)) : null;
-    const value = isDict(said) ? file.resolve(said.get(state)) : null;
-    if (isName(value)) return value.name !== "OFF";
+  /** Says whether what has this /OC entry is printed: a layer, a membership dictionary, or nothing. */
+  isPrinted(content: PdfValue | undefined): boolean {
+    if (this.#layers.length === 0) return true;
+    const known = isRef(content) ? this.#printed.get(content.ref) : undefined;
+    if (known !== undefined) return known;
+    const membership = this.#file.lookUp(content);
+    return !isDict(membership) || !isName(membership.get("Type"), "OCMD") || this.#evaluateMembership(membership);
   }
-  return undefined;
+
+  /**
+   * Rewrites the catalog, layers and memberships, and empties the forms and pictures that are not printed.
+   * `usesLayers`: pages name layers, which the catalog of a merged document may have lost. Those are printed.
+   */
+  listCorrections(usesLayers: boolean): Correction[] {
+    const root = this.#file.xref.trailer.get("Root");
+    if ((this.#layers.length === 0 && !usesLayers) || !isRef(root)) return [];
+    const defaults = new Map([
+      ["ON", this.#layers.filter((layer) => this.isPrinted(layer))],
+      ["OFF", this.#layers.filter((layer) => !this.isPrinted(layer))],
+    ]);
+    const properties = new Map<string, PdfValue>([
+      ["OCGs", this.#layers],
+      ["D", defaults],
+    ]);
+    const catalog = new Map([...this.#catalog, ["OCProperties", this.#layers.length > 0 ? properties : null]]);
+    const corrections: Correction[] = [{ ref: root, dict: catalog }];
+    for (const [number, { gen }] of this.#file.xref.entries) {
+      const correction = this.#correctObject({ ref: number, gen });
+      if (correction) corrections.push(correction);
+    }
+    return corrections;
+  }
+
+  #correctObject(ref: PdfRef): Correction | undefined {
+    const dict = this.#file.lookUp(ref);
+    if (!isDict(dict)) return undefined;
+    if (isName(dict.get("Type"), "OCG")) return { ref, dict: new Map([...dict].filter(([key]) => key !== "Usage" && key !== "Intent")) };
+    if (isName(dict.get("Type"), "OCMD")) return { ref, dict: this.#simplifyMembership(dict) };
+    const isDrawing = isName(dict.get("Subtype"), "Form") || isName(dict.get("Subtype"), "Image");
+    return isDrawing && !this.isPrinted(dict.get("OC")) ? { ref, dict: emptyForm, isEmptyStream: true } : undefined;
+  }
+
+  /** A membership with the same result that depends on the first layer alone. */
+  #simplifyMembership(membership: PdfDict): PdfDict {
+    const plain = new Map<string, PdfValue>([["Type", { name: "OCMD" }]]);
+    const [first] = this.#layers;
+    if (first === undefined) return plain;
+    const policy = this.#evaluateMembership(membership) === this.isPrinted(first) ? "AnyOn" : "AnyOff";
+    return plain.set("OCGs", [first]).set("P", { name: policy });
+  }
+
+  /** §8.11.2.2: an expression goes before the list of layers; a membership of no layer hides nothing. */
+  #evaluateMembership(membership: PdfDict): boolean {
+    const expression = this.#file.lookUp(membership, "VE");
+    if (isArray(expression)) return this.#evaluateExpression(expression, { terms: maxTerms });
+    const listed = membership.get("OCGs");
+    const members = isRef(listed) && this.#printed.has(listed.ref) ? [listed] : this.#listRefs(this.#file.lookUp(listed));
+    const states = members.flatMap(({ ref }) => this.#printed.get(ref) ?? []);
+    if (states.length === 0) return true;
+    const policy = this.#file.lookUp(membership, "P");
+    if (isName(policy, "AllOn")) return !states.includes(false);
+    if (isName(policy, "AllOff")) return !states.includes(true);
+    return states.includes(!isName(policy, "AnyOff"));
+  }
+
+  #evaluateExpression(term: PdfValue, budget: { terms: number }): boolean {
+    const known = isRef(term) ? this.#printed.get(term.ref) : undefined;
+    if (known !== undefined) return known;
+    const expression = budget.terms-- > 0 ? this.#file.lookUp(term) : null;
+    if (!isArray(expression)) return true;
+    const [operator, ...operands] = expression;
+    const states = operands.slice(0, Math.max(0, budget.terms)).map((operand) => this.#evaluateExpression(operand, budget));
+    if (isName(operator, "Not")) return !states.includes(true);
+    return isName(operator, "And") ? !states.includes(false) : states.includes(true);
+  }
+
+  #listRefs(list: PdfValue): readonly PdfRef[] {
+    return isArray(list) ? list.filter(isRef) : [];
+  }
 }

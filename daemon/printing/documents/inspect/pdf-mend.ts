@@ -1,9 +1,15 @@
 // Mends a PDF for the engines: they believe /Count and stop there, and some do not search for objects whose cross-reference is broken. An
-// update with the right values is appended (ISO 32000-1 §7.5.6), for inspection only; the printed document stays as it came.
+// update with the right values is appended (ISO 32000-1 §7.5.6), for the engines and Ghostscript; the spool keeps the document as it came.
 import type { PdfFile } from "./pdf-file.ts";
-import type { Correction } from "./pdf-pages.ts";
-import { type PdfDict, type PdfValue, writePdf } from "./pdf-syntax.ts";
+import { type PdfDict, type PdfRef, type PdfValue, writePdf } from "./pdf-syntax.ts";
 import type { XrefEntry } from "./pdf-xref.ts";
+
+/** An object as readers are to see it. Of several for one object, the last counts. */
+export interface Correction {
+  readonly ref: PdfRef;
+  readonly dict: PdfDict;
+  readonly isEmptyStream?: true;
+}
 
 /**
  * Writes the bytes to append to a PDF for these corrections.
@@ -14,9 +20,10 @@ export function mendPdf(file: PdfFile, corrections: readonly Correction[]): Uint
   const rows = new Map<number, Row>();
   if (xref.kind === "searched") for (const [ref, entry] of xref.entries) rows.set(ref, entry);
   let text = "\n";
-  for (const { ref, dict } of corrections) {
+  for (const { ref, dict, isEmptyStream } of corrections) {
     rows.set(ref.ref, { at: source.length + text.length, gen: ref.gen });
-    text += `${ref.ref} ${ref.gen} obj\n${writePdf(dict)}\nendobj\n`;
+    const body = isEmptyStream ? `${writePdf(new Map([...dict, ["Length", 0]]))}\nstream\n\nendstream` : writePdf(dict);
+    text += `${ref.ref} ${ref.gen} obj\n${body}\nendobj\n`;
   }
   const at = source.length + text.length;
   const trailer = new Map<string, PdfValue>();

@@ -25,17 +25,25 @@ const categories: Readonly<Record<string, string>> = { Do: "XObject", gs: "ExtGS
 
 const drawing = new Set(Object.values(categories));
 
-/** Follows the drawings of all pages. Throws PdfEndless where one draws itself, or more than any engine ends with. */
-export function checkNesting(file: PdfFile, pages: Iterable<readonly [resources: PdfValue, annotations: PdfValue | undefined]>): void {
+/**
+ * Follows the drawings of all pages, and says whether any belongs to a layer.
+ * Throws PdfEndless where one draws itself, or more than any engine ends with.
+ */
+export function checkNesting(
+  file: PdfFile,
+  pages: Iterable<readonly [resources: PdfValue, annotations: PdfValue | undefined]>,
+): { readonly usesLayers: boolean } {
   const nesting = new Nesting(file);
   try {
     for (const page of pages) nesting.check(...page);
   } catch (error) {
     if (!(error instanceof PdfTooLarge)) throw error; // so much is packed into it that it is not drawn quickly, whatever it is
   }
+  return { usesLayers: nesting.usesLayers };
 }
 
 class Nesting {
+  usesLayers = false;
   readonly #file: PdfFile;
   /** Number of drawings that a stream leads to, itself included, by its object number; undefined while it is followed. */
   readonly #weights = new Map<number, number | undefined>();
@@ -133,7 +141,9 @@ class Nesting {
 
   /** An expression may name itself, too, and is worked out each time that something is drawn. */
   #checkExpression(layer: PdfValue | undefined): void {
-    const terms: PdfValue[] = layer === undefined ? [] : [this.#dict(layer)?.get("VE") ?? null];
+    const dict = this.#dict(layer);
+    this.usesLayers ||= isName(dict?.get("Type"), "OCG") || isName(dict?.get("Type"), "OCMD");
+    const terms: PdfValue[] = [dict?.get("VE") ?? null];
     for (let seen = 0; terms.length > 0; seen++) {
       if (seen + terms.length > mostTerms) throw new PdfEndless("a layer's expression has no end");
       const term = this.#resolve(terms.pop());

@@ -1,9 +1,11 @@
 // Walks the page tree of a PDF: the real number and size of its pages. /Count is not believed: a document may say 1 and print 100. A leaf
 // that some reader prints counts as a page, also one whose /Kids is empty.
+import { defined } from "../../../domain/defined.ts";
 import { type Refusal, refuse } from "../../../domain/refusal.ts";
-import { asPrinted } from "./pdf-annotations.ts";
+import { type PageAnnotations, type PageBox, readAnnotations, readBox } from "./pdf-annotations.ts";
 import type { PdfFile } from "./pdf-file.ts";
-import { layersAsPrinted } from "./pdf-layers.ts";
+import { PdfLayers } from "./pdf-layers.ts";
+import type { Correction } from "./pdf-mend.ts";
 import { checkNesting } from "./pdf-nesting.ts";
 import { isArray, isDict, isName, isRef, type PdfDict, type PdfRef, type PdfValue } from "./pdf-syntax.ts";
 
@@ -13,20 +15,23 @@ export interface PdfPage {
   readonly height: number;
   /** Points × this is what comes out on paper (§7.7.3.3). */
   readonly userUnit: number;
-}
-
-/** An object as engines are to see it. */
-export interface Correction {
-  readonly ref: PdfRef;
-  readonly dict: PdfDict;
+  /** Strongest colour, from 0 to 255, of its annotations that the engines do not draw; absent where it has none. */
+  readonly annotationShade?: number;
 }
 
 export interface PdfPageTree {
   readonly pages: readonly PdfPage[];
-  /** Nodes whose /Count is not the number of pages under them, pages with more on them than is printed, and layers for screens only. */
+  /** Nodes whose /Count is not the number of pages under them, pages with more on them than is printed, and layers. */
   readonly corrections: readonly Correction[];
-  /** Form fields are drawn by a further step. */
-  readonly hasForm: boolean;
+  /** Further corrections for finding colour, and not for print: pages whose annotations are reduced to their appearances. */
+  readonly colorCorrections: readonly Correction[];
+  /** Ghostscript prints what was priced only with `corrections`. */
+  readonly needsCorrection: boolean;
+}
+
+/** A page with annotations. */
+interface AnnotatedPage extends Correction {
+  readonly annotations: PageAnnotations;
 }
 
 /** Nodes above pages: a tree of two children each has as many as pages; more are empty on purpose. */
@@ -62,7 +67,8 @@ export function walkPages(file: PdfFile, mostPages: number): PdfPageTree | Refus
   const catalog: PdfDict = isDict(root) ? root : new Map();
   const pages: PdfPage[] = [];
   const nodes: CountedNode[] = [];
-  const corrections: Correction[] = [];
+  const layers = new PdfLayers(file, catalog);
+  const annotated: AnnotatedPage[] = [];
   const steps: Step[] = [
     { value: catalog.get("Pages") ?? null, inherited: { media: null, crop: null, resources: null }, path: new Set(), above: undefined },
   ];
@@ -78,10 +84,11 @@ export function walkPages(file: PdfFile, mostPages: number): PdfPageTree | Refus
     if (kids === "contradictory") return refuse("document-damaged");
     if (kids === undefined) {
       if (pages.length >= mostPages) return refuse("document-too-large", { pages: pages.length + 1 });
-      pages.push(pageOf(file, dict, inherited));
+      const box = findVisibleBox(file, inherited);
+      const annotations = readAnnotations(file, dict, box, layers);
+      pages.push({ ...pageOf(file, dict, box), ...defined({ annotationShade: annotations?.shade }) });
       drawn.push([inherited.resources, dict.get("Annots")]);
-      const printed = isRef(step.value) ? asPrinted(file, dict) : undefined;
-      if (printed && isRef(step.value)) corrections.push({ ref: step.value, dict: printed });
+      if (annotations && isRef(step.value)) annotated.push({ ref: step.value, dict, annotations });
       for (let node: CountedNode | undefined = step.above; node; node = node.above) node.pages += 1;
       continue;
     }
@@ -96,13 +103,26 @@ export function walkPages(file: PdfFile, mostPages: number): PdfPageTree | Refus
     for (let i = kids.length - 1; i >= 0; i--) steps.push({ value: kids[i] ?? null, inherited, path, above: node });
   }
   if (pages.length === 0) return refuse("document-empty");
-  for (const { ref, dict, pages: count } of nodes)
-    if (ref && file.resolve(dict.get("Count")) !== count) corrections.push({ ref, dict: new Map([...dict, ["Count", count]]) });
-  const layers = layersAsPrinted(file, catalog);
-  const rootRef = file.xref.trailer.get("Root");
-  if (layers && isRef(rootRef)) corrections.push({ ref: rootRef, dict: layers });
-  checkNesting(file, drawn);
-  return { pages, corrections, hasForm: isDict(file.resolve(catalog.get("AcroForm"))) };
+  const { usesLayers } = checkNesting(file, drawn);
+  return { pages, ...listCorrections(file, nodes, annotated, layers.listCorrections(usesLayers)) };
+}
+
+function listCorrections(
+  file: PdfFile,
+  nodes: readonly CountedNode[],
+  annotated: readonly AnnotatedPage[],
+  layerCorrections: readonly Correction[],
+): Omit<PdfPageTree, "pages"> {
+  const counts = nodes.flatMap(({ ref, dict, pages }): Correction[] =>
+    ref && file.resolve(dict.get("Count")) !== pages ? [{ ref, dict: new Map([...dict, ["Count", pages]]) }] : [],
+  );
+  const withAnnotations = (kind: "printed" | "stamps"): Correction[] =>
+    annotated.map(({ ref, dict, annotations }) => ({ ref, dict: new Map([...dict, ["Annots", annotations[kind]]]) }));
+  return {
+    corrections: [...counts, ...withAnnotations("printed"), ...layerCorrections],
+    colorCorrections: withAnnotations("stamps"),
+    needsCorrection: layerCorrections.length > 0 || annotated.some(({ annotations }) => annotations.isRepaired),
+  };
 }
 
 /**
@@ -125,23 +145,21 @@ const deepestTree = 256;
 
 const own = (file: PdfFile, dict: PdfDict, key: string): PdfValue | undefined => (dict.has(key) ? file.resolve(dict.get(key)) : undefined);
 
-function pageOf(file: PdfFile, dict: PdfDict, inherited: InheritedBoxes): PdfPage {
-  const media = boxOf(file, inherited.media) ?? { left: 0, bottom: 0, right: 612, top: 792 }; // engines assume Letter
-  const crop = boxOf(file, inherited.crop) ?? media;
-  const width = Math.min(media.right, crop.right) - Math.max(media.left, crop.left);
-  const height = Math.min(media.top, crop.top) - Math.max(media.bottom, crop.bottom);
-  const unit = file.resolve(dict.get("UserUnit"));
-  const userUnit = typeof unit === "number" && unit > 0 && unit <= 1_000 ? unit : 1;
+function findVisibleBox(file: PdfFile, inherited: InheritedBoxes): PageBox {
+  const media = readBox(file, inherited.media) ?? { left: 0, bottom: 0, right: 612, top: 792 }; // engines assume Letter
+  const crop = readBox(file, inherited.crop) ?? media;
+  const box = {
+    left: Math.max(media.left, crop.left),
+    bottom: Math.max(media.bottom, crop.bottom),
+    right: Math.min(media.right, crop.right),
+    top: Math.min(media.top, crop.top),
+  };
   // A crop box outside the page is ignored.
-  if (width <= 0 || height <= 0) return { width: media.right - media.left, height: media.top - media.bottom, userUnit };
-  return { width, height, userUnit };
+  return box.right > box.left && box.top > box.bottom ? box : media;
 }
 
-function boxOf(file: PdfFile, value: PdfValue): { left: number; bottom: number; right: number; top: number } | undefined {
-  if (!isArray(value) || value.length < 4) return undefined;
-  const corners = value.slice(0, 4).map((corner) => file.resolve(corner));
-  const [a, b, c, d] = corners;
-  if (typeof a !== "number" || typeof b !== "number" || typeof c !== "number" || typeof d !== "number") return undefined;
-  const box = { left: Math.min(a, c), bottom: Math.min(b, d), right: Math.max(a, c), top: Math.max(b, d) };
-  return box.right - box.left > 0 && box.top - box.bottom > 0 ? box : undefined;
+function pageOf(file: PdfFile, dict: PdfDict, box: PageBox): PdfPage {
+  const unit = file.resolve(dict.get("UserUnit"));
+  const userUnit = typeof unit === "number" && unit > 0 && unit <= 1_000 ? unit : 1;
+  return { width: box.right - box.left, height: box.top - box.bottom, userUnit };
 }

@@ -11,7 +11,7 @@ import type { InspectSettings } from "./settings.ts";
 
 export interface Pdfium {
   /** `pages`: how many there are, if the page tree could be read. */
-  draw(document: HeldDocument, settings: InspectSettings, pages: number | undefined, hasForm: boolean): Drawing;
+  draw(document: HeldDocument, settings: InspectSettings, pages: number | undefined): Drawing;
   /** One page, from 1, as PNG; undefined where it cannot be drawn. */
   picture(document: HeldDocument, settings: InspectSettings, page: number): Uint8Array | undefined;
   /** The same document without its password, piece by piece; a refusal where it is the wrong one. */
@@ -47,7 +47,7 @@ export async function loadPdfium(): Promise<Pdfium> {
     }
   };
   return {
-    draw: (document, settings, pages, hasForm) => guarded("gave-up", () => drawDocument(module, document, settings, pages, hasForm)),
+    draw: (document, settings, pages) => guarded("gave-up", () => drawDocument(module, document, settings, pages)),
     picture: (document, settings, page) => guarded(undefined, () => picture(module, document, settings, page)),
     unlock: (document, password, write) => guarded(unreadable, () => unlock(module, document, password, write)),
     get spent() {
@@ -110,13 +110,9 @@ function picture(module: Module, document: HeldDocument, settings: InspectSettin
   return drawn instanceof Uint8Array ? drawn : undefined;
 }
 
-function drawDocument(
-  module: Module,
-  document: HeldDocument,
-  settings: InspectSettings,
-  pages: number | undefined,
-  hasForm: boolean,
-): Drawing {
+function drawDocument(module: Module, document: HeldDocument, settings: InspectSettings, pages: number | undefined): Drawing {
+  // Where the page tree could be read, form fields have been turned into stamps (pdf-annotations.ts).
+  const hasForm = pages === undefined;
   const drawn = withDocument(module, document, (opened): Drawing => {
     const count = module._FPDF_GetPageCount(opened);
     if (count === 0 && pages === undefined) return refuse("document-empty");

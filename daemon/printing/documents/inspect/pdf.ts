@@ -26,10 +26,24 @@ export interface PdfTools {
   readonly blank?: (pages: readonly number[]) => void;
 }
 
-/** Finds the size and colour of each page of a PDF, or refuses it. Where one engine gives up, the next draws. */
+/**
+ * Finds the size and colour of each page of a PDF, or refuses it. Where one engine gives up, the next draws.
+ * Afterwards the document has the corrections appended with which it prints as it was priced.
+ */
 export async function inspectPdf(document: HeldDocument, tools: PdfTools): Promise<DocumentFacts | Refusal> {
-  const tree = readTree(document, tools.settings);
-  if (isRefusal(tree)) return tree;
+  const read = readTree(document, tools.settings);
+  if (isRefusal(read)) return read;
+  const { length } = document;
+  if (read?.colorUpdate) document.append(read.colorUpdate);
+  try {
+    return await drawPages(document, read?.tree, tools);
+  } finally {
+    document.truncate(length);
+    if (read?.printUpdate) document.append(read.printUpdate);
+  }
+}
+
+async function drawPages(document: HeldDocument, tree: PdfPageTree | undefined, tools: PdfTools): Promise<DocumentFacts | Refusal> {
   let refusal: Refusal | undefined;
   let close: DocumentFacts | undefined;
   for (const engine of enginesFor(document, tree?.pages.length, tools)) {
@@ -43,6 +57,7 @@ export async function inspectPdf(document: HeldDocument, tools: PdfTools): Promi
         ...pagesOf(drawing, tree),
         copiesInside: 1,
         ...(isAcross(drawing) ? { across: true } : {}),
+        ...(tree?.needsCorrection ? { needsCorrection: true } : {}),
         engine,
       };
       // Long documents are drawn by poppler: where a short one's colour is a close call, it is asked as well, so that a page costs the same in both.
@@ -54,8 +69,15 @@ export async function inspectPdf(document: HeldDocument, tools: PdfTools): Promi
   return refusal ?? refuse(tree === undefined ? "document-damaged" : "document-unreadable");
 }
 
+interface ReadTree {
+  readonly tree: PdfPageTree;
+  /** Bytes to append to the document for print, or instead for finding its colour. */
+  readonly printUpdate: Uint8Array | undefined;
+  readonly colorUpdate: Uint8Array | undefined;
+}
+
 /** Undefined: the tree cannot be read; an engine may know better. */
-function readTree(document: HeldDocument, settings: InspectSettings): PdfPageTree | Refusal | undefined {
+function readTree(document: HeldDocument, settings: InspectSettings): ReadTree | Refusal | undefined {
   try {
     const file = new PdfFile(document);
     const tree = walkPages(file, settings.mostPages);
@@ -64,8 +86,10 @@ function readTree(document: HeldDocument, settings: InspectSettings): PdfPageTre
       ({ width, height }) => ((width * height) / (72 * 72)) * settings.dpi ** 2 > settings.mostPagePixels,
     );
     if (absurd >= 0) return refuse("document-too-large", { page: absurd + 1 });
-    if (tree.corrections.length > 0 || file.xref.kind === "searched") document.append(mendPdf(file, tree.corrections));
-    return tree;
+    const { corrections, colorCorrections } = tree;
+    const printUpdate = corrections.length > 0 || file.xref.kind === "searched" ? mendPdf(file, corrections) : undefined;
+    const colorUpdate = colorCorrections.length > 0 ? mendPdf(file, [...corrections, ...colorCorrections]) : printUpdate;
+    return { tree, printUpdate, colorUpdate };
   } catch (error) {
     if (error instanceof PdfLocked) return refuse("document-password-error");
     if (error instanceof PdfTooLarge) return refuse("document-too-large");
@@ -96,8 +120,15 @@ function enginesFor(document: HeldDocument, pages: number | undefined, tools: Pd
 
 async function draw(engine: PdfEngineName, document: HeldDocument, tree: PdfPageTree | undefined, tools: PdfTools): Promise<Drawing> {
   const count = tree?.pages.length;
-  if (engine === "poppler") return tools.poppler ? await drawWithPoppler(document, tools.poppler, tools.settings, count) : "gave-up";
-  return (await tools.pdfium()).draw(document, tools.settings, count, tree?.hasForm ?? true);
+  const { poppler, settings } = tools;
+  let drawing: Drawing = "gave-up";
+  if (engine === "pdfium") drawing = (await tools.pdfium()).draw(document, settings, count);
+  else if (poppler) drawing = await drawWithPoppler(document, poppler, settings, count);
+  if (drawing === "gave-up" || isRefusal(drawing)) return drawing;
+  return drawing.map((page, i) => {
+    const shade = tree?.pages[i]?.annotationShade;
+    return shade === undefined ? page : { ...page, isBlank: false, color: page.color || shade > settings.colorThreshold };
+  });
 }
 
 const isAcross = (drawing: Exclude<Drawing, Refusal | "gave-up">): boolean =>

@@ -1,0 +1,129 @@
+// Tests that both engines price each annotation, form field and layer as Ghostscript prints it.
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { after, test } from "node:test";
+import { PDFDocument, PDFHexString } from "@cantoo/pdf-lib";
+import { type DocumentFacts, type DocumentFormat, pack, plainTicket } from "../../../../../daemon/domain/document.ts";
+import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
+import { makeFirst } from "../../../../../daemon/printing/documents/convert/conversion-order.ts";
+import { createInspection, type Inspection } from "../../../../../daemon/printing/documents/inspect/inspection.ts";
+import { createPpmReader } from "../../../../../daemon/printing/documents/inspect/ppm.ts";
+import { inspectDefaults } from "../../../../../daemon/printing/documents/inspect/settings.ts";
+import { systemClock } from "../../../../../daemon/runtime/clock.ts";
+import { markupDocuments, markupPdf } from "../../../../fixtures/pdf-markup.ts";
+import { needs } from "../../../../setup/tools.ts";
+import { follow, orderOf } from "../../printers/drivers/setting.ts";
+import { conversionFor } from "../convert/made.ts";
+import { quietLog } from "./looking.ts";
+
+const skip = needs("pdftoppm", "gs");
+const pdfium = createInspection({ clock: systemClock, log: quietLog, settings: { engine: "pdfium" } });
+const poppler = createInspection({ clock: systemClock, log: quietLog, settings: { engine: "poppler" } });
+after(() => Promise.all([pdfium.close(), poppler.close()]));
+
+const streamOf = (bytes: Uint8Array) =>
+  async function* (): AsyncGenerator<Uint8Array> {
+    yield bytes;
+  };
+
+async function inspect(inspection: Inspection, bytes: Uint8Array, format: DocumentFormat = "application/pdf"): Promise<DocumentFacts> {
+  const facts = await inspection.inspect(format, streamOf(bytes), bytes.length);
+  assert.ok(!isRefusal(facts), JSON.stringify(facts));
+  return facts;
+}
+
+/** Which pages have colour when Ghostscript draws what the box would hand it. */
+async function printColors(original: Uint8Array, { needsCorrection }: DocumentFacts): Promise<boolean[]> {
+  let input = original;
+  if (needsCorrection) {
+    const corrected = await pdfium.toPdf("application/pdf", streamOf(original), original.length);
+    assert.ok(!isRefusal(corrected));
+    input = Buffer.from(corrected.pdf.slice(0, corrected.pdf.length));
+    corrected.pdf.close();
+  }
+  const args = ["-q", "-dSAFER", "-sstdout=%stderr", "-sDEVICE=ppmraw", `-r${inspectDefaults.dpi}`, "-o", "-", "-"];
+  const pictures = execFileSync("gs", args, { input, encoding: "latin1", maxBuffer: 1e8, stdio: "pipe" });
+  const reader = createPpmReader(inspectDefaults, { pictures: 1_000, pixels: 1e6 });
+  reader.push(Buffer.from(pictures.replaceAll(/# Image generated.*\n/g, ""), "latin1"));
+  return reader.pictures.map(({ color }) => color);
+}
+
+/** Pages whose price follows from the standard, whatever the engines say. */
+const expected: Readonly<Record<string, Readonly<Record<string, boolean>>>> = {
+  annotations: {
+    "flags 4, link": true,
+    "flags 0, link": false,
+    "flags 6, link": false,
+    "flags 36, stamp": true,
+    "Link, black": false,
+    "Link, red without width": false,
+    "Highlight, red": true,
+    "link beside the page": false,
+    "black state chosen": false,
+  },
+  fields: { "text, black": false, "text, red letters": true, "blank, red letters": false, "button, not printed": false },
+  layers: {
+    "form in on ": true,
+    "form in off ": false,
+    "stamp in off ": false,
+    "drawing in on /Print << /PrintState /OFF >>": false,
+    "drawing in off /Print << /PrintState /ON >>": true,
+  },
+};
+
+for (const [name, document] of Object.entries(markupDocuments))
+  test(`PDFium, poppler and the print agree on ${name}`, { skip }, async () => {
+    const bytes = markupPdf(document);
+    const titles = Object.keys(document.pages);
+    const [small, large] = await Promise.all([inspect(pdfium, bytes), inspect(poppler, bytes)]);
+    const printed = await printColors(bytes, small);
+    assert.deepEqual([small.engine, large.engine, printed.length], ["pdfium", "poppler", titles.length]);
+    const differing = titles.filter((_, i) => small.pages[i]?.color !== printed[i] || large.pages[i]?.color !== printed[i]);
+    assert.deepEqual(differing, []);
+    for (const [title, color] of Object.entries(expected[name] ?? {})) assert.equal(printed[titles.indexOf(title)], color, title);
+  });
+
+test("the red letters of a note are found in an encrypted document, too", async () => {
+  for (const useObjectStreams of [true, false]) {
+    const document = await PDFDocument.create();
+    document.encrypt({ ownerPassword: "owner", userPassword: "" });
+    for (const color of ["0 g", "1 0 0 rg"]) {
+      const ref = document.context.nextRef();
+      const plain = Buffer.from(`/Helv 12 Tf ${color}`);
+      // pdf-lib encrypts streams only.
+      const stored = useObjectStreams ? plain : document.context.security?.getEncryptFn(ref.objectNumber, 0)(plain);
+      const DA = PDFHexString.of(Buffer.from(stored ?? []).toString("hex"));
+      document.context.assign(ref, document.context.obj({ Subtype: "FreeText", F: 4, Rect: [20, 20, 120, 80], DA }));
+      document.addPage().node.addAnnot(ref);
+    }
+    const { pages } = await inspect(pdfium, await document.save({ useObjectStreams }));
+    assert.deepEqual(
+      pages.map(({ color }) => color),
+      [false, true],
+    );
+  }
+});
+
+test("a hidden layer does not come out of a raster printer", { skip }, async (t) => {
+  const { layers } = markupDocuments;
+  assert.ok(layers);
+  const pages = Object.fromEntries(Object.entries(layers.pages).filter(([title]) => /^form in (on|off) $/.test(title)));
+  const bytes = markupPdf({ ...layers, pages });
+  const facts = pack(await inspect(pdfium, bytes));
+  const capabilities = { makeModel: "", color: true, duplex: false, copies: 1, media: [], askedAt: 1, formats: ["image/pwg-raster"] };
+  const ask = ({ name }: { name: string }) => (name === "engines" ? ["ghostscript"] : { capabilities });
+  const raster: Uint8Array[] = [];
+  const parts = { accounting: { ask: ask as never }, conversion: await conversionFor(t), toPdf: pdfium.toPdf, log: quietLog };
+  const deliver = makeFirst(parts, async (order) => {
+    for await (const piece of order.document()) raster.push(piece);
+    return { source: "ipp", final: "completed", impressions: 2, sent: true };
+  });
+  const order = { ...orderOf(2), format: "application/pdf" as const, bytes: bytes.length, document: streamOf(bytes) };
+  const reservation = { ticket: plainTicket, facts, printer: "hall" };
+  await deliver(order, { id: "j" } as never, reservation as never, { ...follow(), left: new AbortController().signal });
+  const printed = await inspect(pdfium, Buffer.concat(raster), "image/pwg-raster");
+  assert.deepEqual(
+    printed.pages.map(({ color }) => color),
+    [true, false],
+  );
+});
