@@ -1,8 +1,9 @@
 // Takes jobs from machines without IPP: over the same service and limits as IPP, with a name as the only evidence of their sender. The
 // spool records the owner of a job at once, so a document that LPD brings before its control file waits in a sealed file without a name.
-import { type DocumentFormat, mostCopies, plainTicket } from "../domain/document.ts";
+import { type DocumentFormat, mostCopies } from "../domain/document.ts";
 import type { JobId } from "../domain/ids.ts";
 import type { JobSource } from "../domain/job.ts";
+import { defaultTicket } from "../domain/queue-defaults.ts";
 import { isRefusal, refuse } from "../domain/refusal.ts";
 import type { Queue } from "../domain/printing.ts";
 import { mayTouchAs } from "../ipp/server/caller.ts";
@@ -54,7 +55,7 @@ export function legacyJobs({ service, directory, maxDocumentBytes, keepFreeBytes
       queue,
       sender: senderOf({ named, proven: undefined, connection: { address } }, queue, service),
       title: clean(said.title).slice(0, longestName) || queue.name,
-      ticket: { ...plainTicket, copies: Math.min(mostCopies, Math.max(1, said.copies)) },
+      ticket: { ...defaultTicket(queue), copies: Math.min(mostCopies, Math.max(1, said.copies)) },
       heldByClient: false,
       source,
       ...(partOf ? { partOf } : {}),

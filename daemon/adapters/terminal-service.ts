@@ -114,7 +114,8 @@ export function createTerminalService({
       return {
         ...stoppedAt(monitor, printer),
         finishings: finishingsOf([able]),
-        ...(facts ? { leavesOut: leftOut(ticket, facts, able) } : {}),
+        ...(able ? { options: able } : {}),
+        ...(facts ? { leavesOut: leftOut(ticket, facts, able, job?.document?.format) } : {}),
         ...(gone ? { away: gone } : {}),
         ...(job && mayKeepColor(accounting, job, printer) ? { keepsColor: true } : {}),
       };

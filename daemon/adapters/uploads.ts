@@ -1,7 +1,8 @@
 // Takes documents that are uploaded on a page: recognised first, then taken like a client's.
 import type { Upload } from "../api/deps.ts";
-import { type DocumentFormat, plainTicket } from "../domain/document.ts";
+import type { DocumentFormat } from "../domain/document.ts";
 import type { Job } from "../domain/job.ts";
+import { defaultTicket } from "../domain/queue-defaults.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
 import type { Intake } from "../printing/jobs/intake.ts";
 import { recognize } from "../printing/documents/sniff.ts";
@@ -35,7 +36,11 @@ export const uploadsTo =
         if (!reads.includes(format) || (format === "text/plain" && !mayBeText(declared))) return refuse("document-format-not-supported");
         const visit = user.visit === undefined ? {} : ({ visit: true } as const);
         const sender = { strength: mailed ?? "proven", user: user.id, named: user.login, address, ...visit } as const;
-        return await intake.submit({ queue, sender, title, ticket: plainTicket, heldByClient: false, source }, format, arriving.document);
+        return await intake.submit(
+          { queue, sender, title, ticket: defaultTicket(queue), heldByClient: false, source },
+          format,
+          arriving.document,
+        );
       } finally {
         arriving.close();
       }

@@ -83,7 +83,7 @@ export const standsStill = (state: string): boolean => state === "stopped" || st
 /** Differences in the print, with the words of the screen beside that printer. */
 function otherwise({ accounting }: Deps, job: Job, printer: PrinterName, language: Language): Pick<JobPlace, "otherwise"> {
   const facts = job.document?.facts;
-  const left = facts ? leftOut(job.ticket, facts, accounting.ask({ name: "printer", printer })?.capabilities) : [];
+  const left = facts ? leftOut(job.ticket, facts, accounting.ask({ name: "printer", printer })?.capabilities, job.document?.format) : [];
   return left.length === 0
     ? {}
     : { otherwise: left.map((what) => say(language, `screen.leaves-out.${what}`, { printer: printerName({ accounting }, printer) })) };

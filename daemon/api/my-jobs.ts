@@ -25,6 +25,7 @@ import { canKeep, deleteSoon, isToBeDeleted, keepJob, stopJob } from "./job-stop
 import { jobView } from "./jobs.ts";
 import { fieldView } from "./job-fields.ts";
 import { isOnSite } from "./on-site.ts";
+import { changeJobOptions, listJobOptions } from "./print-options.ts";
 import { isShownNow } from "./presence-code.ts";
 import { missingOf, printersForJob, printerName, standsStill, stateOf } from "./job-printers.ts";
 
@@ -88,8 +89,9 @@ export const myJobHandlers: Handlers<typeof myJobRoutes> = {
 
   "PATCH /api/v1/me/jobs/{job}": (deps, { me, params, body, by, language }) =>
     withMine(deps, me, params.job, async (job) => {
-      const { activity, agreed, confidential, asSent, fields, ...options } = body;
-      const changed = ticketOf(job, options);
+      const { activity, agreed, confidential, asSent, fields, options = {}, ...choices } = body;
+      const withOptions = changeJobOptions(deps, job, options);
+      const changed = isRefusal(withOptions) ? withOptions : ticketOf({ ...job, ticket: withOptions }, choices);
       if (isRefusal(changed)) return changed;
       const { asSent: before, ...plain } = changed;
       const ticket: Ticket = (asSent ?? before) ? { ...plain, asSent: true } : plain;
@@ -172,6 +174,7 @@ export function myJobView(deps: Deps, job: Job, language: Language, conditions: 
     sides: job.ticket.sides,
     layout: layoutOf(job.ticket),
     ...finishingIn(deps, job),
+    options: listJobOptions(deps, job),
     ...paperIn(deps, job),
     ...defined({ activity: job.activity, order: job.order }),
     ...(isHeld(job) ? extrasOf(deps) : {}),

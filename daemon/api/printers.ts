@@ -14,6 +14,7 @@ import type { PrinterView, printerRoutes } from "./contract/printing.ts";
 import type { Deps } from "./deps.ts";
 import type { PrinterCondition } from "../printing/printers/printer-monitor.ts";
 import type { Handlers } from "./handler.ts";
+import { printerOptionsView } from "./print-options.ts";
 import { unexplained } from "./unexplained.ts";
 
 export const printerHandlers: Handlers<typeof printerRoutes> = {
@@ -141,7 +142,7 @@ function printerView(printer: Printer, conditions: readonly PrinterCondition[]):
           formats: [...capabilities.formats],
           color: capabilities.color,
           duplex: capabilities.duplex,
-          ...(capabilities.finishings ? { finishes: true } : {}),
+          ...printerOptionsView(capabilities),
           ...(capabilities.passesOn ? { passesOn: true } : {}),
           ...(capabilities.askedAt === 0 ? {} : { askedAt: capabilities.askedAt }),
         }

@@ -21,6 +21,7 @@ export const queueHandlers: Handlers<typeof queueRoutes> = {
       mode,
       printers,
       ...defined({ title, trustedComputers, leastStrength: least, release, tell, closed }),
+      ...defined({ defaults: body.defaults }),
       ...(paused === undefined ? {} : pausing(paused, deps.accounting.ask({ name: "queue", queue: params.queue }))),
     };
     const outcome = await deps.accounting.propose({
@@ -78,6 +79,7 @@ function queueView(deps: Deps, queue: Queue, ipp: string): QueueView {
     closed: queue.closed ?? false,
     paused: queue.pausedSince !== undefined && queue.pausedSince !== false,
     default: deps.accounting.ask({ name: "default-queue" })?.name === queue.name,
+    defaults: queue.defaults ?? {},
     uri: printAddress(ipp, queue.name),
     version: queue.version ?? 1,
   };

@@ -8,6 +8,7 @@ import { locales } from "../words/say.ts";
 import { type Cli, type Context, type Output, type RunCommand, Usage } from "./context.ts";
 import { listed } from "./input.ts";
 import { amountOf } from "./money.ts";
+import { formatOptionPrices, parseOptionPrices } from "./print-options.ts";
 import { table } from "./table.ts";
 
 export const priceCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
@@ -28,11 +29,13 @@ const priceVerbs = (price: Cli, run: RunCommand, language: Language): Cli =>
           .option("duplex", { type: "string", requiresArg: true, describe: say(language, "cli.option.duplex") })
           .option("sheet", { type: "string", requiresArg: true, describe: say(language, "cli.option.sheet") })
           .option("finishing", { type: "string", requiresArg: true, describe: say(language, "cli.option.finishing") })
+          .option("finishes", { type: "string", requiresArg: true, describe: say(language, "cli.option.finishes") })
+          .option("paper-types", { type: "string", requiresArg: true, describe: say(language, "cli.option.paper-types") })
           .option("copier", { type: "string", requiresArg: true, describe: say(language, "cli.option.copier-prices") })
           .option("groups", { type: "string", requiresArg: true, describe: say(language, "cli.option.price-groups") })
           .option("vat", { type: "string", requiresArg: true, describe: say(language, "cli.option.vat") })
           .option("from", { type: "string", requiresArg: true, describe: say(language, "cli.option.from") }),
-      run(async (context, { profile, mono, color, a3, a5, duplex, sheet, finishing, copier, groups, vat, from }) => {
+      run(async (context, { profile, mono, color, a3, a5, duplex, sheet, finishing, copier, groups, vat, from, ...args }) => {
         const sizes = {
           ...(a3 === undefined ? {} : { a3: timesOf(context, a3) }),
           ...(a5 === undefined ? {} : { a5: timesOf(context, a5) }),
@@ -45,6 +48,7 @@ const priceVerbs = (price: Cli, run: RunCommand, language: Language): Cli =>
             ...(duplex === undefined ? {} : { duplex: timesOf(context, duplex) }),
             ...(sheet === undefined ? {} : { sheet: amountOf(context, sheet) }),
             ...(finishing === undefined ? {} : { finishing: amountOf(context, finishing) }),
+            ...optionPricesOf(context, args),
             ...(copier === undefined ? {} : { copier: copierPricesOf(context, copier) }),
             ...(groups === undefined ? {} : { groups: sharesOf(context, groups) }),
             ...(vat === undefined ? {} : { vat: permilleOf(context, vat) }),
@@ -107,6 +111,14 @@ const priceVerbs = (price: Cli, run: RunCommand, language: Language): Cli =>
     )
     .demandCommand(1, say(language, "cli.usage.verb"));
 
+const optionPricesOf = (
+  context: Context,
+  { finishes, "paper-types": paperTypes }: Readonly<Record<"finishes" | "paper-types", string | undefined>>,
+): Partial<Pick<PriceView, "finishes" | "paperTypes">> => ({
+  ...(finishes === undefined ? {} : { finishes: parseOptionPrices(context, finishes, "fold=0.01") }),
+  ...(paperTypes === undefined ? {} : { paperTypes: parseOptionPrices(context, paperTypes, "cardstock=0.10") }),
+});
+
 interface PriceListOptions {
   readonly dryRun: boolean;
   readonly columns?: string;
@@ -150,12 +162,16 @@ function termsOf(context: Context, prices: Omit<PriceView, "name" | "version" | 
   const { language } = context;
   const { duplex, sheet, finishing, copier, vat } = prices;
   const atCopiers = Object.entries(copier).map(([name, price = 0]) => `${name} ${context.money(price)}`);
+  const finishes = formatOptionPrices(context, prices.finishes);
+  const paperTypes = formatOptionPrices(context, prices.paperTypes);
   const [sizes, groups] = [sizesShown(context, prices), timesShown(context, prices.groups)];
   return [
     ...(sizes === "" ? [] : [say(language, "cli.price-set.sizes", { times: sizes })]),
     ...(duplex === 1000 ? [] : [say(language, "cli.price-set.duplex", { times: timesIn(context, duplex) })]),
     ...(sheet === 0 ? [] : [say(language, "cli.price-set.sheet", { sheet: context.money(sheet) })]),
     ...(finishing === 0 ? [] : [say(language, "cli.price-set.finishing", { finishing: context.money(finishing) })]),
+    ...(finishes === "" ? [] : [say(language, "cli.price-set.finishes", { prices: finishes })]),
+    ...(paperTypes === "" ? [] : [say(language, "cli.price-set.paper-types", { prices: paperTypes })]),
     ...(atCopiers.length === 0 ? [] : [say(language, "cli.price-set.copier", { prices: atCopiers.join(", ") })]),
     ...(groups === "" ? [] : [say(language, "cli.price-set.groups", { times: groups })]),
     ...(vat === 0 ? [] : [say(language, "cli.price-set.vat", { percent: formatPercent(language, vat) })]),

@@ -141,6 +141,7 @@ function printerShown(context: Context, printer: PrinterView): string[] {
     printer.formats === undefined ? undefined : [say(language, "cli.head.formats"), printer.formats.join(" ")],
     printer.askedAt === undefined ? undefined : [say(language, "cli.head.color"), yes(printer.color)],
     printer.askedAt === undefined ? undefined : [say(language, "cli.head.duplex"), yes(printer.duplex)],
+    ...Object.entries(printer.options ?? {}).map(([name, values]): [string, string] => [name, values.join(", ")]),
     printer.askedAt === undefined ? undefined : [say(language, "cli.head.asked"), context.date(printer.askedAt)],
     [say(language, "cli.head.counts"), counts],
     ...levelFacts(language, printer),

@@ -5,6 +5,7 @@ import { type Language, say } from "../words/index.ts";
 import { type Cli, type Context, type RunCommand, Usage } from "./context.ts";
 import { listed } from "./input.ts";
 import { leastLabel, modeLabel } from "./labels.ts";
+import { defaultsLines, parseQueueDefaults } from "./print-options.ts";
 import { table } from "./table.ts";
 
 export const queueCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
@@ -40,6 +41,7 @@ const queueVerbs = (queue: Cli, run: RunCommand, language: Language): Cli =>
             requiresArg: true,
             describe: say(language, "cli.option.tell"),
           })
+          .option("options", { type: "string", requiresArg: true, describe: say(language, "cli.option.queue-defaults") })
           .option("default", { type: "boolean", describe: say(language, "cli.option.default") })
           // --direct and --tracked look as if they took the printer's name.
           .middleware(({ _: typed }) => {
@@ -56,9 +58,10 @@ const queueVerbs = (queue: Cli, run: RunCommand, language: Language): Cli =>
             ...defined({ title }),
             ...(trust === undefined ? {} : { trustedComputers: listed(trust) }),
             ...defined({ least, release, tell }),
+            ...(args.options === undefined ? {} : { defaults: parseQueueDefaults(context, args.options) }),
           },
         });
-        return { value: view, lines: [say(context.language, "cli.queue-added", { uri: view.uri })] };
+        return { value: view, lines: [say(context.language, "cli.queue-added", { uri: view.uri }), ...defaultsLines(context, [view])] };
       }),
     )
     .command(
@@ -67,7 +70,7 @@ const queueVerbs = (queue: Cli, run: RunCommand, language: Language): Cli =>
       (y) => y,
       run(async (context) => {
         const { queues } = await context.client.call("GET /api/v1/queues", {});
-        return { value: { queues }, lines: queuesListed(context, queues) };
+        return { value: { queues }, lines: [...queuesListed(context, queues), ...defaultsLines(context, queues)] };
       }),
     )
     .command(

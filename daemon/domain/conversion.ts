@@ -94,7 +94,7 @@ export function wayToPrint(
   const way = wayInOneJob(wanted, facts, format, able, engines);
   // More copies than it makes at a time are several jobs there (printing/jobs/copy-rounds.ts).
   return "lacks" in way && way.lacks.includes("copies")
-    ? wayInOneJob(wanted, facts, format, { ...able, copies: mostCopies }, engines)
+    ? wayInOneJob(wanted, facts, format, { ...able, copies: mostCopies, collations: [] }, engines)
     : way;
 }
 
@@ -148,6 +148,7 @@ function fitted(
 ): PrintPlan | undefined {
   // A picture has no size of its own to printers.
   if (format === "image/jpeg") return undefined;
+  if ((ticket.scaling === "none" || ticket.scaling === "fill") && able.scalings?.includes(ticket.scaling)) return undefined;
   const making = makingOf(ticket, facts, able);
   if (!making || !enginesFor(making, format).every((engine) => engines.includes(engine))) return undefined;
   return { ticket, told: toldOf(making, ticket, facts, able), making, format: spelling(making.target, able) ?? making.target };
@@ -248,10 +249,12 @@ function layoutOf(ticket: Ticket, facts: PackedFacts, able: Capabilities): Layou
 
 /** Ticket for the printer, without what the conversion has already done to the document. */
 function toldOf(making: ConversionOrder, ticket: Ticket, facts: PackedFacts, able: Capabilities): Ticket {
-  const { pageRanges: _, booklet: __, ...rest } = ticket;
+  const { pageRanges: _, booklet: __, orientation, ...rest } = ticket;
   const isTold = !making.gray || !able.color || able.colorModes?.includes("monochrome");
   return {
     ...rest,
+    // Sheets that were laid out or drawn here must not be turned again.
+    ...(orientation && making.target === "application/pdf" && !making.layout ? { orientation } : {}),
     numberUp: making.layout ? 1 : ticket.numberUp,
     copies: making.copies > 1 ? 1 : copiesOf(facts, ticket),
     sides: making.sides,

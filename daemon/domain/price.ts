@@ -12,7 +12,8 @@ import {
   tallyOfCopy,
   type Ticket,
 } from "./document.ts";
-import type { Finishing } from "./finishes.ts";
+import { type FinishKind, finishesOf, kindOfFinish } from "./finishes.ts";
+import { defined } from "./defined.ts";
 import type { PriceName, PrinterName } from "./ids.ts";
 import { type Money, money, share, zero } from "./money.ts";
 import { isLarge, largeSizes } from "./paper.ts";
@@ -29,8 +30,12 @@ export interface Prices {
   readonly duplex?: number;
   /** Per sheet of paper, of any size. Absent: nothing. */
   readonly sheet?: Money;
-  /** Per copy that is stapled, punched or both. Absent: nothing. */
+  /** Per copy that is stapled, punched or both, where `finishes` has no price for that. Absent: nothing. */
   readonly finishing?: Money;
+  /** Per copy, for each kind of finish that it gets: `{ fold: 200 }`. */
+  readonly finishes?: Readonly<Partial<Record<FinishKind, Money>>>;
+  /** Per sheet of a paper type, on top of `sheet`: `{ cardstock: 1000 }`. */
+  readonly paperTypes?: Readonly<Record<string, Money>>;
   /** Prices at copiers. Absent: copies cost what prints do, scans and faxes nothing. */
   readonly copier?: CopierPrices;
   /** Factors of groups on the whole price, in permille: `{ staff: 500 }`. For a user in several groups, the cheapest named here counts. */
@@ -81,13 +86,15 @@ export function comingAfter<P extends Prices>(was: Prices, now: Prices, coming: 
     vat: of(({ vat = 0 }) => vat),
     sizes: sharesAfter(was.sizes, now.sizes, coming.sizes, 1000),
     groups: sharesAfter(was.groups, now.groups, coming.groups),
+    ...(now.finishes || coming.finishes ? { finishes: sharesAfter(was.finishes, now.finishes, coming.finishes) } : {}),
+    ...(now.paperTypes || coming.paperTypes ? { paperTypes: sharesAfter(was.paperTypes, now.paperTypes, coming.paperTypes) } : {}),
     ...(JSON.stringify(coming.copier) === JSON.stringify(was.copier) ? { copier: now.copier ?? {} } : {}),
   };
 }
 
-type Shares = Readonly<Record<string, number>>;
+type Shares<N extends number> = Readonly<Record<string, N>>;
 
-function sharesAfter(was: Shares = {}, now: Shares = {}, coming: Shares = {}, absent?: number): Shares {
+function sharesAfter<N extends number>(was: Shares<N> = {}, now: Shares<N> = {}, coming: Shares<N> = {}, absent?: number): Shares<N> {
   const names = new Set([...Object.keys(now), ...Object.keys(coming)]);
   const shares = [...names].map((name) => [name, (coming[name] ?? absent) === (was[name] ?? absent) ? now[name] : coming[name]] as const);
   return Object.fromEntries(shares.flatMap(([name, share]) => (share === undefined ? [] : [[name, share]])));
@@ -126,8 +133,12 @@ export interface PriceLine {
   readonly duplex?: number;
   /** A line of paper instead of impressions: so many sheets. */
   readonly sheets?: number;
-  /** A line of copies that are stapled or punched: so many. */
+  /** With `sheets`: the line is the extra for this paper type. */
+  readonly paperType?: string;
+  /** A line of finished copies: so many. */
   readonly finished?: number;
+  /** With `finished`: the kind of finish. Absent: staples, holes or both, at their common price. */
+  readonly finish?: FinishKind;
   /** Difference that the group makes to the lines before: `unitPrice` × `permille` − `unitPrice`. */
   readonly group?: string;
   readonly amount: Money;
@@ -164,7 +175,7 @@ export function quote(facts: PackedFacts, ticket: Ticket, profile: OwnPrices): Q
   const sides = impressionsInCopy(facts, ticket);
   const copies = copiesOf(facts, ticket);
   const counts = tallyOfCopy(facts, ticket).map((entry) => ({ ...entry, count: entry.count * copies }));
-  const paper = { sheets: copies * sheetsOf(facts, ticket, sides), finished: finishedOf(facts, ticket, copies) };
+  const paper = paperOf(facts, ticket, copies * sheetsOf(facts, ticket, sides), copies);
   return priced(counts, paper, profile, onBothSides(facts, ticket));
 }
 
@@ -174,7 +185,7 @@ export function quoteCopies(service: "copy" | "scan" | "fax", sides: Tally, prof
   const each = service === "copy" ? zero : (copier[service] ?? zero);
   const own = service === "copy" ? { mono: copier.mono ?? mono, color: copier.color ?? color } : { mono: each, color: each };
   const sheets = service === "copy" ? sides.reduce((sum, { count }) => sum + count, 0) : 0;
-  return priced(sides, { sheets, finished: 0 }, { ...prices, ...own }, false);
+  return priced(sides, { sheets, finished: 0, finishes: [] }, { ...prices, ...own }, false);
 }
 
 /** A single side has nothing on its back, whatever was asked. */
@@ -184,12 +195,14 @@ const onBothSides = (facts: PackedFacts, ticket: Ticket): boolean =>
 const sheetsOf = (facts: PackedFacts, ticket: Ticket, sides: number): number =>
   sidesOf(facts, ticket) === "one-sided" ? sides : Math.ceil(sides / 2);
 
-/** Sheets that a copy must have for it: no printer staples a single one. */
-const fewestSheets: Readonly<Record<Finishing, number>> = { none: Number.POSITIVE_INFINITY, staple: 2, punch: 1, "staple-punch": 1 };
-
-/** Number of copies that are stapled or punched, of so many complete ones. */
-const finishedOf = (facts: PackedFacts, ticket: Ticket, copies: number): number =>
-  sheetsOf(facts, ticket, impressionsInCopy(facts, ticket)) >= fewestSheets[ticket.finishing ?? "none"] ? copies : 0;
+/** The paper of a print of so many sheets and complete copies. No printer staples or binds a single sheet, so that is not charged. */
+function paperOf(facts: PackedFacts, ticket: Ticket, sheets: number, wholeCopies: number): Paper {
+  const sheetsInCopy = sheetsOf(facts, ticket, impressionsInCopy(facts, ticket));
+  const finishes = finishesOf(ticket)
+    .map(kindOfFinish)
+    .filter((kind) => sheetsInCopy >= (kind === "staple" || kind === "bind" ? 2 : 1));
+  return { sheets, finished: wholeCopies, finishes, ...defined({ paperType: ticket.paperType }) };
+}
 
 /**
  * The price of the first `k` impressions in output order, copies collated; sides that share a sheet count it once, and a copy that is not whole
@@ -200,7 +213,7 @@ export function quoteFirst(facts: PackedFacts, ticket: Ticket, profile: OwnPrice
   const copies = copy.length === 0 ? 0 : Math.floor(k / copy.length);
   const rest = copy.slice(0, k - copies * copy.length);
   const sheets = copies * sheetsOf(facts, ticket, copy.length) + sheetsOf(facts, ticket, rest.length);
-  const paper = { sheets, finished: finishedOf(facts, ticket, copies) };
+  const paper = paperOf(facts, ticket, sheets, copies);
   return priced(tally(tally([], copy, copies), rest, 1), paper, profile, onBothSides(facts, ticket));
 }
 
@@ -218,7 +231,7 @@ export function quoteCheapest(facts: PackedFacts, ticket: Ticket, profile: OwnPr
   }
   // Each side that is missing may be another copy's.
   const whole = Math.max(0, copiesOf(facts, ticket) * (1 - copy.length) + k);
-  const paper = { sheets: sheetsOf(facts, ticket, k), finished: finishedOf(facts, ticket, whole) };
+  const paper = paperOf(facts, ticket, sheetsOf(facts, ticket, k), whole);
   return priced(counts, paper, profile, onBothSides(facts, ticket));
 }
 
@@ -244,11 +257,30 @@ const sumOf = (lines: readonly PriceLine[]): Money => money(lines.reduce((sum, {
 
 interface Paper {
   readonly sheets: number;
-  /** Copies that are stapled or punched. */
+  readonly paperType?: string;
+  /** Complete copies, each of which gets the `finishes`. */
   readonly finished: number;
+  readonly finishes: readonly FinishKind[];
 }
 
-function priced(counts: Tally, { sheets, finished }: Paper, profile: OwnPrices, bothSides: boolean): Quote {
+/** Kinds that the common price `finishing` covers. A booklet is stapled in its fold. */
+const stapledOrPunched: readonly FinishKind[] = ["staple", "punch", "booklet"];
+
+/** Lines for the sheets, their paper type, and the finishes. What costs nothing has no line. */
+function paperLines({ sheets, paperType, finished, finishes }: Paper, prices: OwnPrices): readonly PriceLine[] {
+  const line = (unitPrice: Money | undefined, count: number, subject: Partial<PriceLine>): readonly PriceLine[] =>
+    unitPrice && count > 0 ? [{ ...noImpressions, unitPrice, permille: 1000, ...subject, amount: share(unitPrice, 1000 * count) }] : [];
+  const { paperTypes = {} } = prices;
+  const hasCommonPrice = finishes.some((kind) => stapledOrPunched.includes(kind) && prices.finishes?.[kind] === undefined);
+  return [
+    ...line(prices.sheet, sheets, { sheets }),
+    ...(paperType !== undefined && Object.hasOwn(paperTypes, paperType) ? line(paperTypes[paperType], sheets, { sheets, paperType }) : []),
+    ...(hasCommonPrice ? line(prices.finishing, finished, { finished }) : []),
+    ...finishes.flatMap((finish) => line(prices.finishes?.[finish], finished, { finished, finish })),
+  ];
+}
+
+function priced(counts: Tally, paper: Paper, profile: OwnPrices, bothSides: boolean): Quote {
   const duplex = bothSides ? (profile.duplex ?? 1000) : 1000;
   const lines = counts
     .filter((entry) => entry.count > 0)
@@ -264,11 +296,7 @@ function priced(counts: Tally, { sheets, finished }: Paper, profile: OwnPrices, 
         amount: share(price, 1000 * entry.count, factor, duplex),
       };
     });
-  const { sheet = zero, finishing = zero } = profile;
-  if (sheet > 0 && sheets > 0)
-    lines.push({ ...noImpressions, unitPrice: sheet, permille: 1000, sheets, amount: share(sheet, 1000 * sheets) });
-  if (finishing > 0 && finished > 0)
-    lines.push({ ...noImpressions, unitPrice: finishing, permille: 1000, finished, amount: share(finishing, 1000 * finished) });
+  lines.push(...paperLines(paper, profile));
   const [everybodys, { group }] = [sumOf(lines), profile];
   if (group && group.permille !== 1000 && everybodys > 0) {
     const amount = money(share(everybodys, group.permille) - everybodys);
@@ -279,6 +307,6 @@ function priced(counts: Tally, { sheets, finished }: Paper, profile: OwnPrices, 
     total: sumOf(lines),
     impressions: lines.reduce((sum, line) => sum + line.impressions, 0),
     impressionsColor: lines.reduce((sum, line) => sum + (line.color ? line.impressions : 0), 0),
-    sheets,
+    sheets: paper.sheets,
   };
 }

@@ -1,5 +1,6 @@
 // Options of a job that only the printer can carry out: tray, paper type, output bin, finishes, orientation, scaling and the order of copies.
 // Values are IPP's keywords, or a maker's own as its printer announces them.
+import { defined } from "./defined.ts";
 import { type Finish, finishByNumber, type Finisher, finishesOf, type FinishingOptions, resolveFinish } from "./finishes.ts";
 
 /** In the order of IPP's `orientation-requested`, which numbers them from 3. */
@@ -54,7 +55,8 @@ export interface OptionCapabilities {
 }
 
 /** IPP's names of the options without which a job is not printed. */
-export type OptionFeature = "finishings" | "media-source" | "media-type" | "output-bin" | "multiple-document-handling";
+export const optionFeatures = ["finishings", "media-source", "media-type", "output-bin", "multiple-document-handling"] as const;
+export type OptionFeature = (typeof optionFeatures)[number];
 
 /** Says whether a text can name a tray, a paper type or a bin: a keyword, or a short name that a site gave it. */
 export const isOptionName = (name: string): boolean => /^[\p{L}\p{N}][\p{L}\p{N} ._+/()-]{0,63}$/u.test(name);
@@ -63,8 +65,28 @@ export const isOptionName = (name: string): boolean => /^[\p{L}\p{N}][\p{L}\p{N}
 export const finishesAt = ({ finishes, finishings = {} }: OptionCapabilities = {}): readonly Finish[] =>
   finishes ?? Object.values(finishings).flatMap((number) => finishByNumber(number) ?? []);
 
+/**
+ * Returns the size and the special type of the paper in a ticket's tray, as far as the printer reports them and can be told them. A tray that is
+ * listed with several kinds of paper tells nothing.
+ */
+export function paperInTray(
+  { tray }: PrintOptions,
+  printer: OptionCapabilities & { readonly media: readonly string[] },
+): Omit<LoadedTray, "tray"> {
+  const [loaded, another] = printer.loaded?.filter((each) => each.tray === tray) ?? [];
+  if (loaded === undefined || another !== undefined) return {};
+  const media = printer.media.find((name) => name === loaded.media);
+  const paperType = printer.paperTypes?.find((name) => name === loaded.paperType && name !== plainPaper);
+  return defined({ media, paperType });
+}
+
 /** Lists the options of a ticket that a printer lacks. */
-export function missingOptions(ticket: PrintOptions & { readonly copies: number }, printer: OptionCapabilities): readonly OptionFeature[] {
+export function missingOptions(
+  ticket: PrintOptions & { readonly copies: number },
+  printer: OptionCapabilities & { readonly copies?: number },
+): readonly OptionFeature[] {
+  // Copies that the box makes for a printer are always collated.
+  const collations = ticket.copies > (printer.copies ?? ticket.copies) ? [] : printer.collations;
   const lacks = (value: string | undefined, available: readonly string[] = []): boolean =>
     value !== undefined && !available.includes(value);
   const checks: readonly [feature: OptionFeature, isMissing: boolean][] = [
@@ -72,7 +94,7 @@ export function missingOptions(ticket: PrintOptions & { readonly copies: number 
     ["media-source", lacks(ticket.tray, printer.trays)],
     ["media-type", ticket.paperType !== plainPaper && lacks(ticket.paperType, printer.paperTypes)],
     ["output-bin", lacks(ticket.outputBin, printer.outputBins)],
-    ["multiple-document-handling", ticket.uncollated === true && ticket.copies > 1 && lacks("uncollated", printer.collations)],
+    ["multiple-document-handling", ticket.uncollated === true && ticket.copies > 1 && lacks("uncollated", collations)],
   ];
   return checks.filter(([, isMissing]) => isMissing).map(([feature]) => feature);
 }

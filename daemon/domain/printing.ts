@@ -3,10 +3,12 @@ import { defined } from "./defined.ts";
 import {
   isBooklet,
   type ColorMode,
+  type DocumentFormat,
   impressionsInCopy,
   mostCopies,
   type PackedFacts,
   pagesOf,
+  printedAs,
   type Quality,
   type Tally,
   tallyOfCopy,
@@ -19,7 +21,8 @@ import type { PriceName, PrinterName, QueueName, TerminalName } from "./ids.ts";
 import type { IdentityStrength } from "./job.ts";
 import type { ReleaseMode } from "./user.ts";
 import { mediaSize, paperInstead } from "./paper.ts";
-import { missingOptions, type OptionCapabilities, type OptionFeature } from "./print-options.ts";
+import { missingOptions, type OptionCapabilities, type OptionFeature, paperInTray } from "./print-options.ts";
+import type { QueueDefaults } from "./queue-defaults.ts";
 
 /** Capabilities that a printer reported when it was last asked. Documents are checked against them; what comes back is judged. */
 export interface Capabilities extends OptionCapabilities {
@@ -179,6 +182,8 @@ export interface Queue {
   readonly notice?: string;
   /** Everything that is sent here is confidential. */
   readonly confidential?: boolean;
+  /** Options that its jobs start from. */
+  readonly defaults?: QueueDefaults;
   readonly version?: number;
 }
 
@@ -263,31 +268,63 @@ function hasColorMode(color: ColorMode, { color: hasColor, colorModes }: Capabil
  * they print; of black pages, or a single one, that asks for nothing.
  */
 export function asTold(ticket: Ticket, facts: PackedFacts, able: Capabilities = neverAsked): Ticket {
-  const { media: asked, ...rest } = ticket;
+  const { media: asked, uncollated, ...rest } = ticket;
   const pages = pagesOf(facts, ticket);
-  const media = loadedInstead(mediaTold(asked, pages, facts, able), pages, able);
+  // A tray gives the paper that it holds, and the job is priced as that.
+  const inTray = paperInTray(ticket, able);
+  const media = (asked === undefined ? inTray.media : undefined) ?? loadedInstead(mediaTold(asked, pages, facts, able), pages, able);
   const wantsColor = ticket.color === "color" && pages.some(({ color }) => color);
   return {
     ...rest,
-    ...defined({ media }),
+    ...defined({ media, paperType: ticket.paperType ?? inTray.paperType }),
+    ...(uncollated && hasOrderOfCopies(ticket, facts) ? { uncollated } : {}),
     ...(able.color || wantsColor ? {} : { color: "monochrome" }),
     ...(able.duplex || (impressionsInCopy(facts, ticket) > 1 && facts.ownSides !== ticket.sides) ? {} : { sides: "one-sided" }),
   };
 }
 
+/** Copies of a single sheet come out the same, collated or not. */
+const hasOrderOfCopies = (ticket: Ticket, facts: PackedFacts): boolean =>
+  ticket.copies > 1 && impressionsInCopy(facts, ticket) > (ticket.sides === "one-sided" ? 1 : 2);
+
 /**
  * Differences between the pages and what this printer puts out: colour in black, A3 on smaller paper, other sizes on paper that the printer
- * has. None is a reason to refuse, so users read them before they print.
+ * has, its own orientation, scaling or order of copies. None is a reason to refuse, so users read them before they print.
  */
-export const leftOuts = ["color", "a3", "on-a4", "on-letter", "on-a3", "on-other"] as const;
+export const leftOuts = ["color", "a3", "on-a4", "on-letter", "on-a3", "on-other", "orientation", "scaling", "collation"] as const;
 export type OmittedOption = (typeof leftOuts)[number];
 
 /** Lists what a printer will do otherwise than the ticket asks: colour in black, or other paper. */
-export function leftOut(ticket: Ticket, facts: PackedFacts, able: Capabilities = neverAsked): readonly OmittedOption[] {
+export function leftOut(
+  ticket: Ticket,
+  facts: PackedFacts,
+  able: Capabilities = neverAsked,
+  format: DocumentFormat = "application/pdf",
+): readonly OmittedOption[] {
   const instead = asTold(ticket, facts, able);
   const [wanted, told] = [tallyOfCopy(facts, ticket), tallyOfCopy(facts, instead)];
   const color = wanted.some((each) => each.color) && !told.some((each) => each.color);
-  return [...(color ? (["color"] as const) : []), ...paperLeftOut(ticket.media, wanted, instead.media)];
+  return [
+    ...(color ? (["color"] as const) : []),
+    ...paperLeftOut(ticket.media, wanted, instead.media),
+    ...layoutLeftOut(ticket, facts, able, format),
+  ];
+}
+
+function layoutLeftOut(ticket: Ticket, facts: PackedFacts, able: Capabilities, format: DocumentFormat): readonly OmittedOption[] {
+  const { orientation = "portrait", scaling = "auto-fit" } = ticket;
+  // The client has turned and scaled the pages of a raster already. Pages that the box draws are fitted, and not turned.
+  const isRaster = format === "image/urf" || format === "image/pwg-raster";
+  const isDrawnThere = able.formats.includes(printedAs(format)) || able.formats.includes("application/pdf");
+  const turns = orientation === "portrait" || (isDrawnThere && able.orientations?.includes(orientation));
+  const scales = scaling === "auto-fit" || (isDrawnThere ? able.scalings?.includes(scaling) : scaling === "fit");
+  const collates =
+    ticket.uncollated || !hasOrderOfCopies(ticket, facts) || able.copies === 1 || (able.collations?.includes("collated") ?? true);
+  return [
+    ...(isRaster || turns ? [] : (["orientation"] as const)),
+    ...(isRaster || scales ? [] : (["scaling"] as const)),
+    ...(collates ? [] : (["collation"] as const)),
+  ];
 }
 
 function paperLeftOut(asked: string | undefined, wanted: Tally, told: string | undefined): readonly OmittedOption[] {

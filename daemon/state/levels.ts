@@ -28,6 +28,9 @@ export const invitedFrom = 2;
 /** Queues that print without a card may have several printers. Earlier boxes would send every job to the first. */
 export const poolsFrom = 3;
 
+/** Tickets name trays, paper types, bins and exact finishes; queues have defaults; finishes and paper types have prices. */
+export const printOptionsFrom = 3;
+
 /** A kind without its level does not compile. */
 const levels: { readonly [N in CommandName]: number } = {
   "init-box": 1,

@@ -45,6 +45,8 @@ export function keysLine(screen: Screen, reader: Viewer): string {
     case "copies":
     case "pages":
       return say(language, "keys.copies");
+    case "choices":
+      return say(language, screen.pages > 1 ? "keys.choices.more" : "keys.choices");
     case "basket":
       return basketKeys(screen, reader);
     case "change":

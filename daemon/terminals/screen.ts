@@ -7,6 +7,7 @@ import type { Message } from "../domain/message.ts";
 import type { Money } from "../domain/money.ts";
 import type { RuledChange } from "../domain/price.ts";
 import type { Refusal } from "../domain/refusal.ts";
+import type { OptionName } from "../domain/option-choices.ts";
 import type { OmittedOption } from "../domain/printing.ts";
 import type { Progress } from "../printing/printers/drivers/contract.ts";
 import type { AwayBox } from "../words/away.ts";
@@ -152,6 +153,15 @@ export type Screen =
   | ({ readonly state: "copies"; readonly title: string; readonly now: number; readonly digits: string } & Header)
   /** The first page to be printed; with `from`, the last one. */
   | ({ readonly state: "pages"; readonly title: string; readonly now: number; readonly digits: string; readonly from?: number } & Header)
+  /** A page of a job's print options; with `option`, of that option's values. The digits 1 to 4 choose an entry. */
+  | ({
+      readonly state: "choices";
+      readonly option?: OptionName;
+      readonly entries: readonly ChoiceEntry[];
+      readonly page: number;
+      readonly pages: number;
+      readonly price?: Money;
+    } & Header)
   | ({
       readonly state: "secret";
       readonly lock: Lock;
@@ -233,6 +243,16 @@ export interface Options {
   /** Page range as users write it; empty: all. */
   readonly pages?: string;
   readonly layout?: PageLayout;
+  /** The print options that are set; absent: the printers here have none. */
+  readonly printOptions?: readonly ChoiceEntry[];
+}
+
+/** A print option with one of its values. */
+export interface ChoiceEntry {
+  readonly option: OptionName;
+  readonly value: string;
+  /** In a list of values: the one that the job has. */
+  readonly chosen?: true;
 }
 
 export type ScreenOf<S extends Screen["state"]> = Extract<Screen, { readonly state: S }>;

@@ -7,6 +7,7 @@ import { layoutOf } from "../domain/document.ts";
 import { isOnlyColor } from "../domain/refusal.ts";
 import { showRanges } from "../domain/ranges.ts";
 import { isSentTwice } from "../domain/twice.ts";
+import { choicesHere, choicesPage, chosenOptions } from "./option-moves.ts";
 import { finishingsHere, hasBacks, hasColor, hasPages, pagesIn } from "./ticket-moves.ts";
 import { takesCard } from "./list-moves.ts";
 import { legible } from "./cell-text.ts";
@@ -95,6 +96,8 @@ function signedIn(session: Session, state: SignedInState, now: number): Screen {
         : listView(visit, header);
     case "pages":
       return row ? { ...pagesView(state, row), ...header } : listView(visit, header);
+    case "choices":
+      return row ? { ...choicesView(state, row), ...header } : listView(visit, header);
     case "secret": {
       const lock = row && lockOf(row.job);
       return lock
@@ -153,6 +156,12 @@ function choicesIn({ activities }: Pick<StateNamed<"question">, "activities">): 
 const deletingView = ({ visit, jobs, waiting }: StateNamed<"deleting">): Omit<ScreenOf<"deleting">, "state" | keyof Header> => ({
   titles: jobs.map((job) => titleFor(visit.person, rowOf(visit, job)?.job.title ?? "")),
   busy: waiting.length > 0,
+});
+
+const choicesView = (state: StateNamed<"choices">, row: Row): Omit<ScreenOf<"choices">, keyof Header> => ({
+  state: "choices",
+  ...choicesPage(row, state),
+  ...defined({ option: state.option, price: priceOf(row)?.total }),
 });
 
 const pagesView = ({ visit, digits, from }: StateNamed<"pages">, row: Row): Omit<ScreenOf<"pages">, keyof Header> => ({
@@ -264,6 +273,7 @@ const changeable = (row: Row): Partial<Options> => ({
   ...(hasBacks(row) ? { sides: row.ticket.sides } : {}),
   ...(finishingsHere(row).length > 1 ? { finishing: row.ticket.finishing ?? "none" } : {}),
   ...(hasPages(row) ? { pages: showRanges(row.ticket.pageRanges), layout: layoutOf(row.ticket) } : {}),
+  ...(choicesHere(row).length > 0 ? { printOptions: chosenOptions(row) } : {}),
 });
 
 function basketView(session: Session, visit: Visit, now: number): Omit<ScreenOf<"basket">, "state" | keyof Header> {

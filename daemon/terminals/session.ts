@@ -22,6 +22,7 @@
 import { unreachable } from "../domain/bug.ts";
 import { defined } from "../domain/defined.ts";
 import type { PrinterName, TerminalName } from "../domain/ids.ts";
+import { optionMoves } from "./option-moves.ts";
 import { changingMoves } from "./ticket-moves.ts";
 import { changeMoves } from "./change-moves.ts";
 import { coinMoved, isAboutCoins } from "./coin-moves.ts";
@@ -61,6 +62,7 @@ const table: TransitionTable = {
   ...copyMoves,
   ...choosingMoves,
   ...changingMoves,
+  ...optionMoves,
   ...unlockingMoves,
   ...payingMoves,
   ...changeMoves,
@@ -217,6 +219,7 @@ function deadline(state: State, now: number): number | undefined {
     case "job":
     case "copies":
     case "pages":
+    case "choices":
     case "basket":
     case "change":
     case "card-sale":

@@ -4,6 +4,7 @@ import type { JobFieldValues } from "../domain/job-field.ts";
 import type { JobId, PrinterName, QueueName, TerminalName, UserId } from "../domain/ids.ts";
 import type { Message } from "../domain/message.ts";
 import type { Money } from "../domain/money.ts";
+import type { OptionName } from "../domain/option-choices.ts";
 import type { Refusal } from "../domain/refusal.ts";
 import type { ActivityChoice } from "../domain/unit.ts";
 import type { Progress } from "../printing/printers/drivers/contract.ts";
@@ -114,6 +115,8 @@ export type SignedInState =
   | { readonly name: "copies"; readonly visit: Visit; readonly job: JobId; readonly digits: string }
   /** The first page to be printed is typed; `from`: that is known, and the last one is. */
   | { readonly name: "pages"; readonly visit: Visit; readonly job: JobId; readonly digits: string; readonly from?: number }
+  /** A page of the job's print options; `option`: a page of that option's values. */
+  | { readonly name: "choices"; readonly visit: Visit; readonly job: JobId; readonly option?: OptionName; readonly page: number }
   /** The secret of a locked job is typed; `waiting`: it is being checked. */
   | {
       readonly name: "secret";

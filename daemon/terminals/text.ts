@@ -25,6 +25,7 @@ import {
   whyText,
 } from "./viewer.ts";
 import type { EndedView, Header, Options, RowView, Screen, ScreenOf } from "./screen.ts";
+import { choiceLines, summarizeOptions } from "./option-text.ts";
 
 export const columns = 80;
 
@@ -91,6 +92,8 @@ function drawn(screen: Screen, reader: Viewer): string[] {
     case "copies":
     case "pages":
       return text(numberText(screen, reader));
+    case "choices":
+      return choiceLines(screen, language);
     case "secret":
       return secretLines(screen, reader);
     case "basket":
@@ -233,6 +236,9 @@ function jobLines(screen: ScreenOf<"job">, reader: Viewer): string[] {
       ? []
       : [option(7, say(language, "screen.option.pages"), options.pages || say(language, "ticket.pages.all"))]),
     ...(options.layout ? [option(8, say(language, "ticket.layout"), layoutText(reader, options.layout))] : []),
+    ...(options.printOptions
+      ? [option(9, say(language, "screen.option.print-options"), summarizeOptions(language, options.printOptions))]
+      : []),
     ...(row.checking ? ["", ...wrap(say(language, "screen.examining.hint"), columns)] : []),
     ...(row.refusal ? ["", ...wrap(problemText(reader, row.refusal), columns)] : []),
     ...outlookTexts(reader, row).flatMap((line) => ["", ...wrap(line, columns)]),

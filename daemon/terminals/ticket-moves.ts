@@ -3,6 +3,7 @@ import { laidOut, layoutOf, mostCopies, type PageLayout, type Sides, type Ticket
 import { type Finishing, finishings } from "../domain/finishes.ts";
 import { lockOf } from "../domain/job.ts";
 import { accept, askedFor, asking } from "./list-moves.ts";
+import { choicesHere } from "./option-moves.ts";
 import { follow } from "./refresh-moves.ts";
 import { listed } from "./list-keys.ts";
 import { isDigit } from "./sign-in-moves.ts";
@@ -25,6 +26,7 @@ export const changingMoves: TransitionTable<"job" | "copies" | "pages"> = {
       if (key === "1") return { name: "copies", visit, job, digits: "" };
       if (key === "4") return asking(turn, visit, [job]) ?? state;
       if (key === "7") return hasPages(row) ? { name: "pages", visit, job, digits: "" } : state;
+      if (key === "9") return choicesHere(row).length > 0 ? { name: "choices", visit, job, page: 1 } : state;
       const ticket = otherwise(row, key);
       return ticket ? { ...state, visit: rewritten(turn, visit, row, ticket) } : state;
     },

@@ -23,6 +23,7 @@ import {
   whyText,
 } from "./viewer.ts";
 import type { BackgroundPrint, EndedView, Header, RowView, Screen, ScreenOf } from "./screen.ts";
+import { choiceSentences, summarizeOptions } from "./option-text.ts";
 import { choicesOnPage } from "./states.ts";
 
 export const padColumns = 16;
@@ -81,6 +82,8 @@ function drawn(screen: Screen, reader: Viewer): TwoLines[] {
     case "copies":
     case "pages":
       return [numberPage(screen, reader)];
+    case "choices":
+      return choicePages(screen, reader);
     case "secret":
       return secretPages(screen, reader);
     case "basket":
@@ -230,6 +233,14 @@ function listPages(screen: ScreenOf<"list">, reader: Viewer): TwoLines[] {
   ];
 }
 
+/** A value below its name, on as many pages as it needs. */
+const namedPages = (name: string, value: string): TwoLines[] => wrap(value, padColumns).map((line): TwoLines => [name, line]);
+
+const choicePages = (screen: ScreenOf<"choices">, { language }: Viewer): TwoLines[] => [
+  ...choiceSentences(screen, language).flatMap(([name, value]) => namedPages(name, value)),
+  [screen.pages > 1 ? say(language, "pad.choices.more") : "", say(language, "pad.back")],
+];
+
 function jobPages(screen: ScreenOf<"job">, reader: Viewer): TwoLines[] {
   const { language } = reader;
   const { row, options, missing, repriced } = screen;
@@ -251,6 +262,7 @@ function jobPages(screen: ScreenOf<"job">, reader: Viewer): TwoLines[] {
       ? []
       : [[say(language, "pad.pages.which"), options.pages || say(language, "ticket.pages.all")] as const]),
     ...(options.layout ? [[say(language, "pad.layout"), layoutText(reader, options.layout)] as const] : []),
+    ...(options.printOptions ? namedPages(say(language, "pad.print-options"), summarizeOptions(language, options.printOptions)) : []),
     [row.owner ? "" : say(language, "pad.delete"), say(language, "pad.back")],
   ];
 }

@@ -5,6 +5,7 @@ import type { Finishing } from "../domain/finishes.ts";
 import type { JobId, PrinterName, QueueName, UserId } from "../domain/ids.ts";
 import { isHeld, type Job, lockOf } from "../domain/job.ts";
 import type { Message } from "../domain/message.ts";
+import type { OptionCapabilities } from "../domain/print-options.ts";
 import type { OmittedOption } from "../domain/printing.ts";
 import { type Money, money } from "../domain/money.ts";
 import type { Quote, RuledChange } from "../domain/price.ts";
@@ -44,6 +45,8 @@ export interface PrinterOutlook {
   readonly leavesOut?: readonly OmittedOption[];
   /** Finishing that it offers. */
   readonly finishings?: readonly Finishing[];
+  /** Its trays, paper types, finishes and other options. */
+  readonly options?: OptionCapabilities;
   /** The box with the document does not answer. */
   readonly away?: AwayBox;
   /** A rule prints it in black, and its owner may have the colours back. */

@@ -39,6 +39,7 @@ import { payments } from "./en/payments.ts";
 import { places } from "./en/places.ts";
 import { portal } from "./en/portal.ts";
 import { printer } from "./en/printer.ts";
+import { printOptions } from "./en/print-options.ts";
 import { printServers } from "./en/print-servers.ts";
 import { privacy } from "./en/privacy.ts";
 import { problems } from "./en/problems.ts";
@@ -100,6 +101,7 @@ export const en = {
   ...places,
   ...portal,
   ...printer,
+  ...printOptions,
   ...printServers,
   ...privacy,
   ...problems,

@@ -40,6 +40,7 @@ import { payments } from "./fr/payments.ts";
 import { places } from "./fr/places.ts";
 import { portal } from "./fr/portal.ts";
 import { printer } from "./fr/printer.ts";
+import { printOptions } from "./fr/print-options.ts";
 import { printServers } from "./fr/print-servers.ts";
 import { privacy } from "./fr/privacy.ts";
 import { problems } from "./fr/problems.ts";
@@ -102,6 +103,7 @@ export const fr: Translation<Words> = {
   ...places,
   ...portal,
   ...printer,
+  ...printOptions,
   ...printServers,
   ...privacy,
   ...problems,

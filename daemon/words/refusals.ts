@@ -181,7 +181,7 @@ export const refusals: Readonly<Record<RefusalCode, RefusalEntry>> = {
   "printer-not-calibrated": entry("printer-not-calibrated", "client-error-not-possible", 409, { more: { reason: ["name", "reason"] } }),
   "printer-not-compatible": entry("printer-not-compatible", "client-error-not-possible", 409, {
     reason: "resources-are-not-supported",
-    more: { other: ["other"] },
+    more: { "option-other": ["option", "other"], option: ["option"], other: ["other"] },
   }),
   "printer-unreachable": entry("printer-unreachable", "server-error-device-error", 503, { reason: "printer-stopped" }),
   "queue-closed": entry("queue-closed", "server-error-not-accepting-jobs", 503, { more: { named: ["name"] } }),
@@ -286,6 +286,8 @@ function shown(language: Language, name: string, fact: string | number, currency
   if (name === "reason") return reasonSentence(language, String(fact)) ?? String(fact);
   const thing = `thing.${String(fact).replaceAll(" ", "-")}`;
   if (name === "kind" && isKey(thing)) return fill(language, thing, {});
+  const option = `lacks.${String(fact)}`;
+  if (name === "option" && isKey(option)) return fill(language, option, {});
   const right = `right.${String(fact)}`;
   if (name === "function" && isKey(right)) return fill(language, right, {});
   return typeof fact === "number" && name === "n" ? fact : String(fact);

@@ -43,12 +43,38 @@ publish-workstation=no
 publish-addresses=no
 `;
 
+const a4In = (tray: string, paperType: string): string =>
+  `{ MEMBER collection media-size { MEMBER integer x-dimension 21000 MEMBER integer y-dimension 29700 } MEMBER keyword media-source ${tray} MEMBER keyword media-type ${paperType} }`;
+
+/** Attributes of a colour printer with three trays, letterhead in the second, and a finisher that staples, punches and folds. */
+export const finisherAttributes = `ATTR text printer-make-and-model "Example Finisher"
+ATTR mimeMediaType document-format-supported application/pdf
+ATTR boolean color-supported true
+ATTR keyword print-color-mode-supported auto,monochrome,color
+ATTR rangeOfInteger copies-supported 1-999
+ATTR keyword sides-supported one-sided,two-sided-long-edge,two-sided-short-edge
+ATTR keyword media-supported iso_a4_210x297mm
+ATTR keyword media-default iso_a4_210x297mm
+ATTR keyword media-ready iso_a4_210x297mm
+ATTR collection media-size-supported { MEMBER integer x-dimension 21000 MEMBER integer y-dimension 29700 }
+ATTR keyword media-col-supported media-size,media-source,media-type
+ATTR collection media-col-ready ${a4In("tray-1", "stationery")},${a4In("tray-2", "stationery-letterhead")}
+ATTR keyword media-source-supported auto,tray-1,tray-2,by-pass-tray
+ATTR keyword media-type-supported stationery,stationery-letterhead,cardstock,labels
+ATTR keyword output-bin-supported face-down,stacker-1
+ATTR enum finishings-supported 3,8,20,28,74,93,96
+ATTR enum orientation-requested-supported 3,4,5,6
+ATTR keyword print-scaling-supported auto,auto-fit,fit,fill,none
+ATTR keyword multiple-document-handling-supported separate-documents-collated-copies,separate-documents-uncollated-copies
+`;
+
 /**
  * `command` is a shell script's text: it gets the document's path, and what it says on stderr as `ATTR: name=value` becomes the job's.
- * Without one, /bin/true prints at once and counts nothing.
+ * Without one, /bin/true prints at once and counts nothing. `attributes` describes the whole printer in the syntax of ipptoolfile(5), in
+ * place of `formats` and `duplex`.
  */
 export async function startIppeveprinter(
-  options: { command?: string; formats?: readonly string[]; duplex?: boolean } = {},
+  options: { command?: string; formats?: readonly string[]; duplex?: boolean; attributes?: string } = {},
 ): Promise<Ippeveprinter> {
   const directory = await mkdtemp(path.join(tmpdir(), "quoin-ippeve-"));
   const children: ChildProcess[] = [];
@@ -95,24 +121,14 @@ export async function startIppeveprinter(
     const command = options.command === undefined ? "/bin/true" : await file("command", `#!/bin/sh\n${options.command}\n`);
     if (options.command !== undefined) await chmod(command, 0o755);
     const formats = (options.formats ?? ["application/pdf"]).join(",");
+    const description =
+      options.attributes === undefined
+        ? ["-f", formats, ...(options.duplex ? ["-2"] : [])]
+        : ["-a", await file("attributes.conf", options.attributes)];
     // The name carries the port: two runs at once must not argue about it on the network.
     const started = run(
       "ippeveprinter",
-      [
-        "-k",
-        "-c",
-        command,
-        "-d",
-        spool,
-        "-K",
-        directory,
-        "-p",
-        String(port),
-        "-f",
-        formats,
-        ...(options.duplex ? ["-2"] : []),
-        `Quoin test ${port}`,
-      ],
+      ["-k", "-c", command, "-d", spool, "-K", directory, "-p", String(port), ...description, `Quoin test ${port}`],
       "",
     );
     await Promise.race([

@@ -29,5 +29,20 @@ export const variables = table(
   ["PERSONALITY=AUTO", "AUTO", "PCL", "POSTSCRIPT", "PDF"],
 );
 
+/**
+ * A model with trays and a finisher. No answer of such a printer was recorded: variables and values are those that Ricoh's PPD files in Debian's
+ * openprinting-ppds set.
+ */
+export const finisherVariables = table(
+  ["COPIES=1", "1", "999"],
+  ["QTY=1", "1", "999"],
+  ["PAPER=A4", "LETTER", "A4"],
+  ["TRAY=ALL", "ALL", "BYPASS", "TRAY1", "TRAY2"],
+  ["MEDIATYPE=PLAINORRECYCLED", "PLAINORRECYCLED", "LETTERHEAD", "CARDSTOCK", "THICK2"],
+  ["OUTBIN=SYSDEFAULT", "SYSDEFAULT", "UPPER", "FINISHERSHIFT"],
+  ["STAPLE=OFF", "OFF", "LEFTTOP", "LEFT2PORT", "BOOKLET", "STAPLELESSLEFTTOPSLANTPORT"],
+  ["PUNCH=OFF", "OFF", "LEFTPORT"],
+);
+
 /** A model without colour, without a second side and with nothing to say of copies. */
 export const plainVariables = table(["PAPER=A4", "LETTER", "A4"], ["TIMEOUT=15", "5", "300"]);

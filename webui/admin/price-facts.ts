@@ -1,6 +1,7 @@
 // Lines of a price profile, beside the former or coming ones.
 import type { PriceView } from "../../daemon/api/contract/printing.ts";
 import { formatPercent } from "../../daemon/words/format.ts";
+import { optionLabel, optionValueLabel } from "../../daemon/words/option-labels.ts";
 import type { Words } from "../shared/words.tsx";
 import type { Field } from "./conflict.tsx";
 import { showTimes } from "./times.ts";
@@ -9,7 +10,7 @@ export type PriceFacts = Omit<PriceView, "name" | "version" | "next">;
 
 const factsOf = (
   { say, money, language }: Words,
-  { mono, color, sizes, duplex, sheet, finishing, copier, groups, vat }: PriceFacts,
+  { mono, color, sizes, duplex, sheet, finishing, finishes, paperTypes, copier, groups, vat }: PriceFacts,
 ): [string, string][] => [
   [say("admin.price.mono"), money(mono)],
   [say("admin.price.color"), money(color)],
@@ -18,6 +19,18 @@ const factsOf = (
   [say("admin.price.duplex"), showTimes(language, duplex)],
   [say("admin.price.sheet"), money(sheet)],
   [say("admin.price.finishing"), money(finishing)],
+  [
+    say("admin.price.finishes"),
+    Object.entries(finishes)
+      .map(([kind, price]) => `${optionLabel(language, kind)} ${money(price)}`)
+      .join(", "),
+  ],
+  [
+    say("admin.price.paper-types"),
+    Object.entries(paperTypes)
+      .map(([type, price]) => `${optionValueLabel(language, "paperType", type)} ${money(price)}`)
+      .join(", "),
+  ],
   ...(["mono", "color", "scan", "fax"] as const).map((each): [string, string] => {
     const price = copier[each];
     return [say(`admin.price.copier.${each}`), price === undefined ? "" : money(price)];

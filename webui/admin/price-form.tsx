@@ -16,6 +16,7 @@ import { printersAsked } from "./asking.ts";
 import { ToldOrConflict } from "./conflict.tsx";
 import { Facts } from "./facts.tsx";
 import { NameInput } from "./name-input.tsx";
+import { FinishPrices, PaperTypePrices } from "./option-prices.tsx";
 import { changedIn, compared, type PriceFacts } from "./price-facts.ts";
 import { CopierPrices } from "./copier-prices.tsx";
 import { type GroupShare, PriceGroups } from "./price-groups.tsx";
@@ -35,6 +36,8 @@ interface Props {
 interface Draft extends Record<"mono" | "color" | "a3" | "a5" | "duplex" | "sheet" | "finishing" | "vat", number | undefined> {
   readonly groups: readonly GroupShare[];
   readonly copier: PriceView["copier"];
+  readonly finishes: PriceView["finishes"];
+  readonly paperTypes: PriceView["paperTypes"];
 }
 
 const draftOf = (price: PriceView | undefined): Draft => ({
@@ -47,17 +50,44 @@ const draftOf = (price: PriceView | undefined): Draft => ({
   finishing: price?.finishing ?? 0,
   vat: price?.vat ?? 0,
   copier: price?.copier ?? {},
+  finishes: price?.finishes ?? {},
+  paperTypes: price?.paperTypes ?? {},
   groups: Object.entries(price?.groups ?? {}).map(([name, permille]) => ({ name, permille })),
 });
 
 /** undefined: something is missing, or wrong. */
-function pricesIn({ mono, color, a3, a5, duplex, sheet, finishing, copier, groups, vat }: Draft): PriceFacts | undefined {
+function pricesIn({
+  mono,
+  color,
+  a3,
+  a5,
+  duplex,
+  sheet,
+  finishing,
+  finishes,
+  paperTypes,
+  copier,
+  groups,
+  vat,
+}: Draft): PriceFacts | undefined {
   if (mono === undefined || color === undefined || a3 === undefined || a5 === undefined || duplex === undefined || sheet === undefined)
     return undefined;
   const shares = groups.flatMap(({ name, permille }) => (permille === undefined ? [] : [[name.trim(), permille] as const]));
   if (finishing === undefined || vat === undefined || shares.length < groups.length) return undefined;
   if (mono < 0 || color < 0 || sheet < 0 || finishing < 0) return undefined;
-  return { mono, color, sizes: { a3, a5 }, duplex, sheet, finishing, copier, groups: Object.fromEntries(shares), vat };
+  return {
+    mono,
+    color,
+    sizes: { a3, a5 },
+    duplex,
+    sheet,
+    finishing,
+    finishes,
+    paperTypes,
+    copier,
+    groups: Object.fromEntries(shares),
+    vat,
+  };
 }
 
 export function PriceForm({ price, name: first = "", done, anew }: Props) {
@@ -87,6 +117,8 @@ export function PriceForm({ price, name: first = "", done, anew }: Props) {
         <Stack>
           {!price && <NameInput value={name} change={setName} hint={say("admin.price.name.hint")} />}
           <Numbers draft={draft} put={put} />
+          <FinishPrices prices={draft.finishes} onChange={(finishes) => put({ finishes })} />
+          <PaperTypePrices prices={draft.paperTypes} onChange={(paperTypes) => put({ paperTypes })} />
           <CopierPrices first={draft.copier} change={(copier) => put({ copier })} />
           <PriceGroups first={draft.groups} change={(groups) => put({ groups })} />
           <NumberInput

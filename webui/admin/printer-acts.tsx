@@ -10,6 +10,7 @@ import { useUndo } from "../shared/undo.tsx";
 import { useWords } from "../shared/words.tsx";
 import { Facts } from "./facts.tsx";
 import { isMute } from "./mute-printer.tsx";
+import { PrinterOptions } from "./printer-options.tsx";
 import { PrinterCode } from "./printer-code.tsx";
 import { PaperLevels, Supplies } from "./supplies.tsx";
 import { useWordOfPrinter } from "./printer-words.ts";
@@ -50,6 +51,7 @@ export function PrinterActs({ printer, gone }: { readonly printer: PrinterView; 
       {again.data && !again.data.reached && <Text role="status">{again.data.sentence}</Text>}
       <Supplies supplies={printer.supplies} />
       <PaperLevels trays={printer.paperLevels} />
+      <PrinterOptions printer={printer} />
       <PrinterCode name={name} />
       <ProblemNotice error={again.error ?? calibrate.error ?? testPage.error ?? remove.error} />
     </Stack>

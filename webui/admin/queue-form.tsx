@@ -11,6 +11,7 @@ import { ToldOrConflict } from "./conflict.tsx";
 import { Advanced } from "./advanced.tsx";
 import { TitledNameInput, TitleInput, titleOf } from "./name-input.tsx";
 import { PrintersSelect } from "./printers-select.tsx";
+import { describeDefaults, QueueDefaults } from "./queue-defaults.tsx";
 import { Senders } from "./queue-senders.tsx";
 import { Remove } from "./remove.tsx";
 
@@ -28,7 +29,7 @@ interface Props {
 /** Saves a queue on the box. */
 export const putQueue = (
   queue: Pick<QueueView, "name" | "mode" | "printers" | "least" | "default"> &
-    Partial<Pick<QueueView, "title" | "trustedComputers" | "release" | "tell" | "version" | "closed" | "paused">>,
+    Partial<Pick<QueueView, "title" | "trustedComputers" | "release" | "tell" | "version" | "closed" | "paused" | "defaults">>,
 ) =>
   ask("PUT /api/v1/queues/{queue}", {
     params: { queue: queue.name },
@@ -44,6 +45,7 @@ export const putQueue = (
         tell: queue.tell,
         closed: queue.closed,
         paused: queue.paused,
+        defaults: queue.defaults,
         version: queue.version,
       }),
     },
@@ -65,7 +67,8 @@ function Default(props: { readonly checked: boolean; readonly change: (checked: 
 
 /** Form that adds a queue, or changes the given one. */
 export function QueueForm({ queue, first = false, done, anew }: Props) {
-  const { say } = useWords();
+  const words = useWords();
+  const { say } = words;
   const [naming, setNaming] = useState({ name: queue?.name ?? "", title: queue?.title ?? "" });
   const [mode, setMode] = useState<QueueView["mode"]>(queue?.mode ?? "pull");
   const [release, setRelease] = useState<QueueView["release"]>(queue?.release ?? "manual");
@@ -75,10 +78,11 @@ export function QueueForm({ queue, first = false, done, anew }: Props) {
   const [isDefault, setDefault] = useState(queue?.default ?? first);
   const [closed, setClosed] = useState(queue?.closed ?? false);
   const [paused, setPaused] = useState(queue?.paused ?? false);
+  const [defaults, setDefaults] = useState(queue?.defaults ?? {});
   const { mutate, error, isPending } = useAct((seen: number) => {
     const { name } = naming;
     const people = { title: titleOf(naming), least, trustedComputers };
-    return putQueue({ name, mode, release, printers, ...people, default: isDefault, closed, paused, version: seen });
+    return putQueue({ name, mode, release, printers, ...people, default: isDefault, closed, paused, defaults, version: seen });
   }, done);
   const [version] = useState(queue?.version ?? 0);
   return (
@@ -105,6 +109,7 @@ export function QueueForm({ queue, first = false, done, anew }: Props) {
           change={setPrinters}
         />
         <Senders least={least} setLeast={setLeast} trusted={trustedComputers} setTrusted={setTrusted} />
+        <QueueDefaults printers={printers} defaults={defaults} onChange={setDefaults} />
         <Advanced>
           <Default checked={isDefault} change={setDefault} isAlready={queue?.default ?? false} />
         </Advanced>
@@ -122,6 +127,11 @@ export function QueueForm({ queue, first = false, done, anew }: Props) {
             { label: say("queue.who"), mine: say(`queue.who.${least}`), theirs: queue ? say(`queue.who.${queue.least}`) : "" },
             { label: say("queue.trusted"), mine: trustedComputers.join(", "), theirs: queue?.trustedComputers.join(", ") ?? "" },
             { label: say("place.title"), mine: naming.title, theirs: queue?.title ?? "" },
+            {
+              label: say("admin.queue.defaults"),
+              mine: describeDefaults(words, defaults),
+              theirs: describeDefaults(words, queue?.defaults),
+            },
           ]}
           keep={() => queue && mutate(queue.version)}
           take={() => anew?.()}

@@ -34,6 +34,7 @@ export const kioskHelp: Readonly<Record<Exclude<KioskScreen["state"], "countdown
   job: choice,
   copies: choice,
   pages: choice,
+  choices: choice,
   secret,
   basket: choice,
   paying,

@@ -12,6 +12,7 @@ import {
   IconPalette,
   IconPaperclip,
   IconPrinter,
+  IconStack2,
   IconSwitchHorizontal,
   IconTrash,
 } from "@tabler/icons-react";
@@ -121,7 +122,8 @@ const mostWays = 4;
 
 /** Options without a meaning for this document are left out. */
 function waysOf({ row, options }: JobScreen, { say, count, money, printerName }: Wording): WayProps[] {
-  const { copies, color, offers, sides, otherPrinter, finishing, pages, layout } = options;
+  const { copies, color, offers, sides, otherPrinter, finishing, pages, layout, printOptions } = options;
+  const optionsSet = printOptions?.length ? say("kiosk.choices.set", { n: printOptions.length }) : say("option.auto");
   const nearest = row.nearest?.here ? row.nearest : undefined;
   const printer = nearest
     ? { label: say("kiosk.job.nearest", { printer: printerName(nearest.printer) }), value: money(nearest.price) }
@@ -150,6 +152,7 @@ function waysOf({ row, options }: JobScreen, { say, count, money, printerName }:
           },
         ]
       : []),
+    ...(printOptions ? [{ keys: "9", icon: IconStack2, label: say("option.title"), value: optionsSet }] : []),
   ];
 }
 
@@ -158,12 +161,15 @@ interface WayProps {
   readonly icon: Icon;
   readonly label: string;
   readonly value: string;
+  /** In a list of values: whether this is the current one. */
+  readonly isChosen?: boolean;
 }
 
-function Way({ keys, icon: Icon, label, value }: WayProps) {
+/** A button for one choice, with its key and its current value. */
+export function Way({ keys, icon: Icon, label, value, isChosen }: WayProps) {
   const press = usePress();
   return (
-    <UnstyledButton {...still} className={parts.way} onClick={() => press(keys)}>
+    <UnstyledButton {...still} className={parts.way} aria-pressed={isChosen} onClick={() => press(keys)}>
       <Key of={keys} />
       <span className={rail.lines}>
         <span className={rail.note}>{label}</span>

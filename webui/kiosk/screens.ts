@@ -17,6 +17,7 @@ export const isDoor = (screen: KioskScreen): screen is DoorScreen => door.has(sc
 export const stageOf = (screen: KioskScreen): string => {
   if (screen.state === "job" && screen.more) return "more";
   if (screen.state === "pages") return `pages ${screen.from}`;
+  if (screen.state === "choices") return `choices ${screen.option} ${screen.page}`;
   if (screen.state === "told") return `told ${screen.place}`;
   return door.has(screen.state) ? "door" : screen.state;
 };

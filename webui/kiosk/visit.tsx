@@ -3,6 +3,7 @@ import { lazyComponent } from "../shared/lazy-component.tsx";
 import { Basket, Deleting, PriceChanged } from "./basket.tsx";
 import { CardSale } from "./card-sale.tsx";
 import { Question } from "./question.tsx";
+import { Choices } from "./choices.tsx";
 import { HowMany, Job } from "./job.tsx";
 import { Change, Paying } from "./paying.tsx";
 import { List } from "./list.tsx";
@@ -25,6 +26,8 @@ export default function Visit({ screen }: { readonly screen: VisitScreen }) {
       return <List screen={screen} />;
     case "job":
       return <Job screen={screen} />;
+    case "choices":
+      return <Choices screen={screen} />;
     case "copies":
     case "pages":
       return <HowMany screen={screen} />;

@@ -8,10 +8,12 @@ import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { JobFields } from "./job-fields.tsx";
 import { pagesIn, written } from "./page-ranges.ts";
+import { hasFinishPlaces, type OptionValues, PrintOptions } from "./print-options.tsx";
 import classes from "./waiting.module.css";
 
 type JobChange = Partial<Pick<MyJobView, "color" | "sides" | "layout" | "finishing" | "pages">> & {
   copies?: number;
+  options?: OptionValues;
   confidential?: boolean;
   paper?: Exclude<MyJobView["paper"], "other">;
 };
@@ -66,8 +68,9 @@ export function Change({ job }: { readonly job: MyJobView }) {
           />
         )}
         {job.papers.length > 1 && <Paper job={job} choose={(paper) => paper !== "other" && mutate({ paper })} />}
-        {job.finishings.length > 1 && <Finishing job={job} choose={(finishing) => mutate({ finishing })} />}
+        {job.finishings.length > 1 && !hasFinishPlaces(job) && <Finishing job={job} choose={(finishing) => mutate({ finishing })} />}
       </SimpleGrid>
+      <PrintOptions job={job} onChange={(options) => mutate({ options })} />
       {job.extras && !job.asked?.fields && <JobFields job={job} />}
       <Switch
         label={say("delegation.confidential")}

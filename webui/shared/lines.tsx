@@ -3,6 +3,7 @@ import { Text } from "@mantine/core";
 import type { PriceLineView } from "../../daemon/api/contract/price-line.ts";
 import { formatCount } from "../../daemon/words/format.ts";
 import type { Language } from "../../daemon/words/index.ts";
+import { optionLabel, optionValueLabel } from "../../daemon/words/option-labels.ts";
 import { useWords, type Words } from "./words.tsx";
 
 const sizes: Readonly<Record<string, string>> = {
@@ -13,10 +14,13 @@ const sizes: Readonly<Record<string, string>> = {
 const times = (language: Language, permille: number): string[] => (permille === 1000 ? [] : [formatCount(language, permille / 1000)]);
 
 function sentenceOf({ say, money, language }: Words, line: PriceLineView): string {
-  const { color, size, impressions, unitPrice, permille, duplex = 1000, sheets, finished, group } = line;
+  const { color, size, impressions, unitPrice, permille, duplex = 1000, sheets, paperType, finished, finish, group } = line;
   const amount = money(line.amount);
   const price = [money(unitPrice), ...times(language, permille), ...times(language, duplex)].join(" × ");
   if (group !== undefined) return say("portal.line.group", { group, price, total: money(unitPrice + line.amount), amount });
+  if (paperType !== undefined)
+    return say("portal.line.paper-type", { paper: optionValueLabel(language, "paperType", paperType), n: sheets ?? 0, price, amount });
+  if (finish !== undefined) return say("portal.line.finish", { finish: optionLabel(language, finish), n: finished ?? 0, price, amount });
   if (sheets !== undefined) return say("portal.line.paper", { n: sheets, price, amount });
   if (finished !== undefined) return say("portal.line.finished", { n: finished, price, amount });
   return say("portal.line", {
@@ -37,7 +41,11 @@ export function Lines({ lines, refunded }: Props) {
   return (
     <>
       {lines.map((line) => (
-        <Text key={`${line.color} ${line.size} ${line.sheets} ${line.finished} ${line.group}`} size="sm" className="figures">
+        <Text
+          key={`${line.color} ${line.size} ${line.sheets} ${line.paperType} ${line.finished} ${line.finish} ${line.group}`}
+          size="sm"
+          className="figures"
+        >
           {sentenceOf(words, line)}
         </Text>
       ))}

@@ -9,6 +9,7 @@ import { noticeEvents } from "../../domain/message.ts";
 import { leftOuts } from "../../domain/printing.ts";
 import { closingSpans, tillActs } from "../../domain/till.ts";
 import { priceLine } from "./price-line.ts";
+import { optionName } from "./print-options.ts";
 import { moneyOut, time } from "./shapes.ts";
 
 const yes = z.literal(true).exactOptional();
@@ -164,6 +165,8 @@ const listed = z.object({
   lock: z.enum(["document", "pin"]).exactOptional(),
 });
 
+const choiceEntry = z.object({ option: optionName, value: z.string(), chosen: yes });
+
 const options = z.object({
   copies: z.int(),
   offers: z.enum(["color", "black"]).exactOptional(),
@@ -173,6 +176,7 @@ const options = z.object({
   finishing: z.enum(finishings).exactOptional(),
   pages: words,
   layout: z.enum(layouts).exactOptional(),
+  printOptions: z.array(choiceEntry).exactOptional(),
 });
 
 const ended = z.object({
@@ -251,6 +255,15 @@ const plainScreens = [
   z.object({ ...state("job"), ...person, row: listed, options, more: yes, missing: money, repriced: z.boolean(), takesCard: yes }),
   z.object({ ...state("copies"), ...titled, now: z.int(), digits: z.string() }),
   z.object({ ...state("pages"), ...titled, now: z.int(), digits: z.string(), from: some }),
+  z.object({
+    ...state("choices"),
+    ...person,
+    option: optionName.exactOptional(),
+    entries: z.array(choiceEntry),
+    page: z.int(),
+    pages: z.int(),
+    price: money,
+  }),
   z.object({
     ...state("secret"),
     ...titled,

@@ -7,6 +7,7 @@ import { periods } from "../../domain/period.ts";
 import { jobField, jobFieldValues } from "./job-fields.ts";
 import { jobPlace, jobView } from "./jobs.ts";
 import { priceLine } from "./price-line.ts";
+import { optionChoice, optionValues } from "./print-options.ts";
 import { routes } from "./route.ts";
 import { done, jobRef, jobSecret, moneyOut, printerName, queueName, stopped, text, time, undoSeconds } from "./shapes.ts";
 
@@ -28,6 +29,8 @@ export const myJobView = jobView
     finishing,
     /** Finishing that a printer of its queue offers, or that is chosen already. */
     finishings: z.array(finishing),
+    /** Trays, paper types, finishes and other options that a printer of its queue has, or that are chosen already. */
+    options: z.array(optionChoice),
     /** `own`: each page on paper of its size. */
     paper: z.enum(["own", ...papers, "other"]),
     /** Paper that a printer of its queue has, or that is asked for already. */
@@ -124,6 +127,8 @@ export const myJobRoutes = routes({
       /** Pages on a side; a booklet's sheets are folded in the middle. */
       layout: layout.exactOptional(),
       finishing: finishing.exactOptional(),
+      /** Values from the job's `options`; others stay as they are. */
+      options: optionValues.exactOptional(),
       /** `own`: each page on paper of its size. */
       paper: z.enum(["own", ...papers]).exactOptional(),
       /** Like `1-3, 5`; empty: all. */

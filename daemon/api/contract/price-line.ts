@@ -1,5 +1,6 @@
 // Line of a charge, as its user and administrators read it.
 import { z } from "zod";
+import { finishKinds } from "../../domain/finishes.ts";
 import { moneyOut } from "./shapes.ts";
 
 /** One line for each kind of page. */
@@ -15,8 +16,12 @@ export const priceLine = z
     duplex: z.int().exactOptional(),
     /** Paper instead of impressions: so many sheets. */
     sheets: z.int().exactOptional(),
-    /** Copies that were stapled or punched: so many. */
+    /** With `sheets`: the line is the extra for this paper type. */
+    paperType: z.string().exactOptional(),
+    /** Copies that were finished: so many. */
     finished: z.int().exactOptional(),
+    /** With `finished`: the kind of finish. Absent: stapled or punched. */
+    finish: z.enum(finishKinds).exactOptional(),
     /** Name of the group: `unitPrice` is the sum of the lines before, and `amount` the difference that the group makes. */
     group: z.string().exactOptional(),
     amount: moneyOut,

@@ -3,6 +3,7 @@ import { z } from "zod";
 import { paperStates } from "../../domain/paper-level.ts";
 import { hours } from "./limits.ts";
 import { isOneSite } from "./networks.ts";
+import { finishPrices, loadedTray, optionName, paperTypePrices, queueDefaults } from "./print-options.ts";
 import { routes } from "./route.ts";
 import {
   amount,
@@ -73,6 +74,10 @@ export const printerView = z
     askedAt: time.exactOptional(),
     /** Staples or punches. */
     finishes: z.literal(true).exactOptional(),
+    /** Its trays, paper types, bins, finishes and other options, as IPP's keywords. */
+    options: z.partialRecord(optionName, z.array(z.string())).exactOptional(),
+    /** Paper that it reports in its trays. */
+    loaded: z.array(loadedTray).exactOptional(),
     /** A print server, which never knows what came out. */
     passesOn: z.literal(true).exactOptional(),
     /** Its own user for SNMP version 3. */
@@ -181,6 +186,7 @@ export const queueView = z
     closed: z.boolean().meta({ description: "takes nothing until it is opened again" }),
     paused: z.boolean().meta({ description: "nothing of it, or nothing that came lately, is printed until it goes on" }),
     default: z.boolean(),
+    defaults: queueDefaults.meta({ description: "options that its jobs start from" }),
     uri: z.string(),
     version,
   })
@@ -216,6 +222,7 @@ export const queueRoutes = routes({
       release: release.exactOptional(),
       closed: z.boolean().exactOptional(),
       paused: z.boolean().exactOptional(),
+      defaults: queueDefaults.exactOptional().meta({ description: "all options that its jobs start from; empty: none" }),
       makeDefault: z.boolean().default(false),
       version: version.exactOptional(),
     }),
@@ -261,6 +268,8 @@ const ofCopier = <T extends z.ZodType>(price: T) => {
 };
 const pricesOut = {
   ...{ mono: moneyOut, color: moneyOut, sizes: sizesOut, duplex: z.int(), sheet: moneyOut, finishing: moneyOut },
+  finishes: finishPrices(moneyOut),
+  paperTypes: paperTypePrices(moneyOut),
   /** Prices at copiers, where they are others than those of prints. */
   copier: ofCopier(moneyOut),
   groups,
@@ -295,6 +304,10 @@ export const priceRoutes = routes({
       sheet: amount.exactOptional(),
       /** Per copy that is stapled, punched or both. */
       finishing: amount.exactOptional(),
+      /** All prices per copy by kind of finish. Staples, holes and booklets without one cost `finishing`. */
+      finishes: finishPrices(amount).exactOptional(),
+      /** All extras per sheet by paper type, such as `cardstock`. */
+      paperTypes: paperTypePrices(amount).exactOptional(),
       /** All prices at copiers: without its own a copy costs what a print does, a scan and a fax nothing. */
       copier: ofCopier(amount).exactOptional(),
       /** All groups with their factors: for a user in several of them the cheapest counts. */

@@ -1,5 +1,6 @@
 // Reads PWG self-describing names of paper (PWG 5101.1). They come from printers and clients: a name that does not parse is dropped.
-import { attribute, collection, integer, keyword } from "./build.ts";
+import { plainPaper, type PrintOptions } from "../../domain/print-options.ts";
+import { attribute, collection, integer } from "./build.ts";
 import { type Attribute, tags } from "./message.ts";
 
 export interface Media {
@@ -51,8 +52,6 @@ export const mediaBySize = (supported: readonly Media[], width: number, height: 
 
 /** 4.23 mm, a sixth of an inch: what lasers cannot print on. Printers say better; Quoin only announces a safe frame. */
 export const margin = 423;
-export const mediaSource = "auto";
-export const mediaType = "stationery";
 
 /** Builds an attribute of syntax `keyword | name`: a name where the value has characters that no keyword has. */
 export const keywordOrName = (name: string, ...values: readonly [string, ...string[]]): Attribute => ({
@@ -67,13 +66,27 @@ export const mediaSize = (media: Media): readonly Attribute[] => [
 ];
 
 /** Builds the members of a `media-col` collection (PWG 5100.7 §6.3). */
-export const mediaCol = (media: Media): readonly Attribute[] => [
+export const mediaCol = (
+  media: Media,
+  { tray = "auto", paperType = plainPaper }: Pick<PrintOptions, "tray" | "paperType"> = {},
+): readonly Attribute[] => [
   collection("media-size", mediaSize(media)),
   attribute("media-size-name", tags.keyword, media.name),
   integer("media-bottom-margin", margin),
   integer("media-left-margin", margin),
   integer("media-right-margin", margin),
   integer("media-top-margin", margin),
-  keyword("media-source", mediaSource),
-  keyword("media-type", mediaType),
+  keywordOrName("media-source", tray),
+  keywordOrName("media-type", paperType),
 ];
+
+/** Builds a job's `media-col`; undefined where it names neither a tray nor a paper type, for `media` then says it all. */
+export function jobMediaCol({ media, tray, paperType }: PrintOptions & { readonly media?: string }): Attribute | undefined {
+  if (tray === undefined && paperType === undefined) return undefined;
+  const size = media === undefined ? undefined : parseMedia(media);
+  return collection("media-col", [
+    ...(size ? [collection("media-size", mediaSize(size))] : media === undefined ? [] : [keywordOrName("media-size-name", media)]),
+    ...(tray === undefined ? [] : [keywordOrName("media-source", tray)]),
+    ...(paperType === undefined ? [] : [keywordOrName("media-type", paperType)]),
+  ]);
+}

@@ -1,12 +1,14 @@
 // Attributes of a job (RFC 8011 §5.3): all for those who may touch it, number and state for others.
 import { impressionsInCopy } from "../../domain/document.ts";
+import { finishesOf } from "../../domain/finishes.ts";
 import { isEnded } from "../../domain/job.ts";
 import type { Queue } from "../../domain/printing.ts";
 import { shorten } from "./answer.ts";
 import { dateTime, enumeration, group, integer, keyword, mime, nameValue, outOfBand, setOf, uri } from "../protocol/build.ts";
 import { jobStates } from "../protocol/codes.ts";
 import type { JobView } from "./print-service.ts";
-import { finishingNumbers } from "../protocol/finishings.ts";
+import { collationKeywords, finishingNumbers, orientationNumber } from "../protocol/finishings.ts";
+import { jobMediaCol, keywordOrName } from "../protocol/media.ts";
 import { type Attribute, type Group, tags } from "../protocol/message.ts";
 import type { Call, IppContext } from "./ipp-context.ts";
 import { selectAttributes, type AttributeDeclaration } from "./requested-attributes.ts";
@@ -113,7 +115,28 @@ const closed: readonly AttributeDeclaration<JobSubject, Kind>[] = [
   {
     name: "finishings",
     kind: "job-template",
-    tell: ({ view }) => enumeration("finishings", ...finishingNumbers(view.job.ticket.finishing)),
+    tell: ({ view }) => enumeration("finishings", ...finishingNumbers(finishesOf(view.job.ticket))),
+  },
+  { name: "media-col", kind: "job-template", tell: ({ view }) => jobMediaCol(view.job.ticket) },
+  {
+    name: "output-bin",
+    kind: "job-template",
+    tell: ({ view }) => (view.job.ticket.outputBin === undefined ? undefined : keywordOrName("output-bin", view.job.ticket.outputBin)),
+  },
+  {
+    name: "orientation-requested",
+    kind: "job-template",
+    tell: ({ view }) => view.job.ticket.orientation && enumeration("orientation-requested", orientationNumber(view.job.ticket.orientation)),
+  },
+  {
+    name: "print-scaling",
+    kind: "job-template",
+    tell: ({ view }) => view.job.ticket.scaling && keyword("print-scaling", view.job.ticket.scaling),
+  },
+  {
+    name: "multiple-document-handling",
+    kind: "job-template",
+    tell: ({ view }) => view.job.ticket.uncollated && keyword("multiple-document-handling", collationKeywords.uncollated),
   },
   {
     name: "job-account-id",

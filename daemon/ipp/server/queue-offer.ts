@@ -10,8 +10,10 @@ import {
   type Quality,
   type Ticket,
 } from "../../domain/document.ts";
-import type { Finishing } from "../../domain/finishes.ts";
-import { type Capabilities, finishingsOf, type Printer, type Queue, type RasterKinds } from "../../domain/printing.ts";
+import type { Capabilities, Printer, Queue, RasterKinds } from "../../domain/printing.ts";
+import { defaultTicket } from "../../domain/queue-defaults.ts";
+import { printOptionsFrom } from "../../state/levels.ts";
+import { offerBasicOptions, offerOptions, type OptionOffer } from "./option-offer.ts";
 import type { PrintService } from "./print-service.ts";
 import { a4, type Media, unionOfMedia } from "../protocol/media.ts";
 
@@ -34,7 +36,9 @@ export interface QueueOffer {
   /** Paper that is loaded now; where no printer reports it, only the usual. */
   readonly ready: readonly Media[];
   readonly qualities: readonly Quality[];
-  readonly finishings: readonly Finishing[];
+  readonly options: OptionOffer;
+  /** Ticket of a job that asks for nothing. */
+  readonly defaults: Ticket;
   readonly raster: RasterKinds;
 }
 
@@ -53,22 +57,30 @@ const unknownPrinter: Capabilities = {
 const layouts: readonly number[] = [1, 2, 4, 6, 9, 16];
 
 /** The last offer of each queue, for as long as it and its printers are the same records: every request asks for it. */
-const offers = new WeakMap<Queue, { readonly printers: readonly Printer[]; readonly offer: QueueOffer }>();
+const offers = new WeakMap<Queue, { readonly printers: readonly Printer[]; readonly level: number; readonly offer: QueueOffer }>();
 
 /** The capabilities that a queue announces; cached until the record of the queue or of one of its printers changes. */
 export function offerOf(queue: Queue, { ask, reads }: Pick<PrintService, "ask" | "reads">): QueueOffer {
   const printers = queue.printers.map((printer) => ask({ name: "printer", printer })).filter((printer) => printer !== undefined);
   const known = offers.get(queue);
-  if (known?.printers.length === printers.length && printers.every((printer, i) => printer === known.printers[i])) return known.offer;
-  const offer = unionOf(queue, printers, reads, ask({ name: "engines" }));
-  offers.set(queue, { printers, offer });
+  const level = ask({ name: "level" });
+  if (known?.printers.length === printers.length && known.level === level && printers.every((printer, i) => printer === known.printers[i]))
+    return known.offer;
+  const offer = unionOf(queue, printers, reads, ask({ name: "engines" }), level);
+  offers.set(queue, { printers, level, offer });
   return offer;
 }
 
 /** Document to ask about while none has come yet. */
 const anyPage: PackedFacts = { pages: "A", copiesInside: 1, engine: "none" };
 
-function unionOf(queue: Queue, printers: readonly Printer[], reads: readonly DocumentFormat[], engines: readonly Engine[]): QueueOffer {
+function unionOf(
+  queue: Queue,
+  printers: readonly Printer[],
+  reads: readonly DocumentFormat[],
+  engines: readonly Engine[],
+  level: number,
+): QueueOffer {
   const able = printers.map((printer) => printer.capabilities ?? unknownPrinter);
   /** Says whether a printer can print this, by itself or after a conversion here. */
   const can = (more: Partial<Ticket>, format: DocumentFormat = "application/pdf"): boolean =>
@@ -76,14 +88,19 @@ function unionOf(queue: Queue, printers: readonly Printer[], reads: readonly Doc
   const formats = reads.filter((format) => can({}, printedAs(format)));
   const color = able.some((each) => each.color);
   const media = unionOfMedia(able.map((each) => each.media));
-  const monochrome = able.some((each) => !each.color || each.colorModes?.includes("monochrome")) || can({ color: "monochrome" });
+  const duplex = able.some((each) => each.duplex);
+  const defaults: Ticket = { ...defaultTicket(queue), ...(duplex ? {} : { sides: "one-sided" }) };
+  const monochrome =
+    defaults.color === "monochrome" ||
+    able.some((each) => !each.color || each.colorModes?.includes("monochrome")) ||
+    can({ color: "monochrome" });
   return {
     queue,
     makeModel: makeModel(printers),
     formats: [...(formats.length > 0 ? formats : ["application/pdf" as const]), "application/octet-stream"],
     oldFormats: drawnByPrinters.filter((format) => can({}, format)),
     color,
-    duplex: able.some((each) => each.duplex),
+    duplex,
     colorModes: ["auto", ...(monochrome ? ["monochrome" as const] : []), ...(color ? ["color" as const] : [])],
     numberUp: layouts.filter((pages) => pages === 1 || able.some((each) => each.numberUp?.includes(pages)) || can({ numberUp: pages })),
     pageRanges: able.some((each) => each.pageRanges === true) || can({ pageRanges: [[1, 1]] }),
@@ -92,7 +109,8 @@ function unionOf(queue: Queue, printers: readonly Printer[], reads: readonly Doc
     media,
     ...mediaInside(able, media),
     qualities: ([3, 4, 5] as const).filter((quality) => quality === 4 || able.some((each) => each.qualities?.includes(quality))),
-    finishings: finishingsOf(able),
+    options: level < printOptionsFrom ? offerBasicOptions(able) : offerOptions(able, defaults),
+    defaults,
     raster: rasterOf(able.filter((each) => each.formats.includes("image/pwg-raster"))),
   };
 }

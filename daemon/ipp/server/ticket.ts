@@ -1,12 +1,15 @@
 // Reads job template attributes into a ticket. Those that the queue cannot honour are named in the unsupported group, never silently
 // dropped.
-import { plainTicket, type Quality, type Sides, type Ticket } from "../../domain/document.ts";
+import type { Quality, Sides, Ticket } from "../../domain/document.ts";
+import { bindsSheets, finishesOf } from "../../domain/finishes.ts";
+import { withOptionValues } from "../../domain/option-choices.ts";
 import { type HoldPeriod, periods } from "../../domain/period.ts";
 import type { Queue } from "../../domain/printing.ts";
-import { collectionsOf, find, numberOf, outOfBand, textOf } from "../protocol/build.ts";
-import { finishingByTemplates, finishingOf, isPlace } from "../protocol/finishings.ts";
-import { mediaByName, mediaBySize, mediaSource, mediaType } from "../protocol/media.ts";
+import { keyword, outOfBand } from "../protocol/build.ts";
+import { collationKeywords } from "../protocol/finishings.ts";
+import { mediaByName } from "../protocol/media.ts";
 import { type Attribute, type Range, type Resolution, tags, type Value } from "../protocol/message.ts";
+import { type OptionChange, optionReaders } from "./option-readers.ts";
 import type { QueueOffer } from "./queue-offer.ts";
 import { clean } from "./ipp-context.ts";
 
@@ -24,16 +27,13 @@ export interface RequestedOptions {
   readonly unsupported: readonly Attribute[];
 }
 
-/** `rest`: the part of the attribute that cannot be had, where another part can. */
 type Change =
-  | {
-      readonly ticket?: Partial<Ticket>;
+  | (OptionChange & {
       readonly hold?: Hold;
       readonly activity?: string;
       readonly payer?: string;
       readonly coverSheet?: true;
-      readonly rest?: readonly Value[];
-    }
+    })
   | undefined;
 /** undefined: this value cannot be had. */
 type Reader = (attribute: Attribute, offer: QueueOffer) => Change;
@@ -107,7 +107,7 @@ const readers: ReadonlyMap<string, Reader> = new Map<string, Reader>([
       return media && { ticket: { media: media.name } };
     },
   ],
-  ["media-col", readMediaCol],
+  ...optionReaders,
   [
     "job-hold-until",
     (attribute, { queue }) => {
@@ -138,20 +138,6 @@ const readers: ReadonlyMap<string, Reader> = new Map<string, Reader>([
       return sheets && (sheets === "standard" ? { coverSheet: true } : nothing);
     },
   ],
-  ["finishings", readFinishing],
-  [
-    "finishings-col",
-    (attribute, offer) => {
-      const asked = collectionsOf([attribute], attribute.name).map((each) => textOf(each, "finishing-template"));
-      const finishing = finishingByTemplates(asked);
-      return finishing !== undefined && offer.finishings.includes(finishing) ? { ticket: { finishing } } : undefined;
-    },
-  ],
-  [
-    "multiple-document-handling",
-    fixed((attribute) => word(attribute) === "single-document" || word(attribute) === "separate-documents-collated-copies"),
-  ],
-  ["orientation-requested", fixed((attribute) => only(attribute, tags.enum) === 3)],
   // Android names one with each job. Raster is drawn already; anything else the printer draws as well as it can.
   [
     "printer-resolution",
@@ -160,7 +146,6 @@ const readers: ReadonlyMap<string, Reader> = new Map<string, Reader>([
       return asked?.units === 3 && raster.dpi.includes(asked.x) ? nothing : undefined;
     },
   ],
-  ["output-bin", fixed((attribute) => word(attribute) === "auto")],
   ["print-content-optimize", fixed((attribute) => word(attribute) === "auto")],
   ["print-rendering-intent", fixed((attribute) => word(attribute) === "auto")],
 ]);
@@ -168,15 +153,6 @@ const readers: ReadonlyMap<string, Reader> = new Map<string, Reader>([
 function named(attribute: Attribute, change: (name: string) => Change): Change {
   const name = clean(word(attribute) ?? "");
   return name === "" ? undefined : change(name);
-}
-
-/** A staple at a certain place is one wherever the printer puts it, and its client is told that the place was not heeded. */
-function readFinishing({ values }: Attribute, offer: QueueOffer): Change {
-  if (values.some(({ tag }) => tag !== tags.enum)) return undefined;
-  const finishing = finishingOf(values.map(({ value }) => value as number));
-  if (finishing === undefined || !offer.finishings.includes(finishing)) return undefined;
-  const rest = values.filter(({ value }) => isPlace(value as number));
-  return { ticket: { finishing }, ...(rest.length === 0 ? {} : { rest }) };
 }
 
 /** Ranges of one document; more are a joke, or an attack on every later loop over pages. */
@@ -195,50 +171,11 @@ function readPageRanges(attribute: Attribute): Change {
   return { ticket: { pageRanges: ranges } };
 }
 
-/** Members that change nothing, with what they may say; the margins are the client's own business. */
-const mediaColMembers: Readonly<Record<string, readonly string[] | "any">> = {
-  "media-size": "any",
-  "media-size-name": "any",
-  "media-source": [mediaSource],
-  "media-type": [mediaType, "auto"],
-  "media-bottom-margin": "any",
-  "media-left-margin": "any",
-  "media-right-margin": "any",
-  "media-top-margin": "any",
-};
-
-function readMediaCol(attribute: Attribute, offer: QueueOffer): Change {
-  // Android writes one collection for the tray and another for the paper in it.
-  const members = collectionsOf([attribute], attribute.name).flat();
-  if (members.length === 0) return undefined;
-  const rest = members.filter(({ name }) => {
-    const allowed = Object.hasOwn(mediaColMembers, name) ? mediaColMembers[name] : [];
-    return allowed !== "any" && !allowed?.includes(textOf(members, name) ?? "");
-  });
-  const media = wantedSize(members, offer);
-  if (media === "not-here") return undefined;
-  return {
-    ...(media === undefined ? {} : { ticket: { media } }),
-    ...(rest.length === 0 ? {} : { rest: [{ tag: tags.begCollection, value: rest }] }),
-  };
-}
-
-/** The name of the size, undefined when none is asked for. */
-function wantedSize(members: readonly Attribute[], offer: QueueOffer): string | "not-here" | undefined {
-  const [dimensions] = collectionsOf(members, "media-size");
-  // Android has it among the dimensions, in their place.
-  const name = textOf(members, "media-size-name") ?? textOf(dimensions, "media-size-name");
-  if (name !== undefined) return offer.media.find((each) => each.name === name)?.name ?? "not-here";
-  if (find(members, "media-size") === undefined) return undefined;
-  const [x, y] = [numberOf(dimensions, "x-dimension"), numberOf(dimensions, "y-dimension")];
-  return (x === undefined || y === undefined ? undefined : mediaBySize(offer.media, x, y))?.name ?? "not-here";
-}
-
 /** Reads job template attributes into options, and lists the unsupported ones. `before` holds where nothing is asked. */
 export function readTicket(
   attributes: readonly Attribute[],
   offer: QueueOffer,
-  before: Pick<RequestedOptions, "ticket" | "heldByClient" | "holdUntil"> = { ticket: plainTicket, heldByClient: false },
+  before: Pick<RequestedOptions, "ticket" | "heldByClient" | "holdUntil"> = { ticket: offer.defaults, heldByClient: false },
 ): RequestedOptions {
   let wanted: Omit<RequestedOptions, "unsupported"> = before;
   const unsupported: Attribute[] = [];
@@ -247,11 +184,20 @@ export function readTicket(
     const change = reader?.(attribute, offer);
     if (change === undefined) unsupported.push(reader === undefined ? outOfBand(attribute.name, tags.unsupportedValue) : attribute);
     else {
-      const { ticket, hold, rest, ...more } = change;
+      const { ticket, options = {}, hold, rest, ...more } = change;
       const { holdUntil: _, ...anytime } = wanted;
-      wanted = { ...(hold ? { ...anytime, ...heldFor(hold) } : wanted), ...more, ticket: { ...wanted.ticket, ...ticket } };
+      wanted = {
+        ...(hold ? { ...anytime, ...heldFor(hold) } : wanted),
+        ...more,
+        ticket: withOptionValues({ ...wanted.ticket, ...ticket }, options),
+      };
       if (rest !== undefined) unsupported.push({ name: attribute.name, values: rest });
     }
+  }
+  // A finisher would bind the copies of each sheet together. The finish wins, and the client is told.
+  if (wanted.ticket.uncollated && finishesOf(wanted.ticket).some(bindsSheets)) {
+    wanted = { ...wanted, ticket: withOptionValues(wanted.ticket, { collation: "collated" }) };
+    unsupported.push(keyword("multiple-document-handling", collationKeywords.uncollated));
   }
   return { ...wanted, unsupported };
 }
@@ -262,6 +208,7 @@ export const templateNames: readonly string[] = [...readers.keys()];
 /** Attributes that Set-Job-Attributes changes while a job waits. */
 export const settable: readonly string[] = [
   "job-name",
-  ...["copies", "sides", "print-color-mode", "number-up", "page-ranges", "media", "media-col", "print-quality", "finishings"],
+  ...["copies", "sides", "print-color-mode", "number-up", "page-ranges", "media", "print-quality"],
+  ...optionReaders.keys(),
   "job-hold-until",
 ];

@@ -225,11 +225,12 @@ export class PrinterMonitor {
   }
 
   async #look(name: PrinterName, signal: AbortSignal): Promise<void> {
-    const { lifeCount, mediaReady, ...told } = await this.deviceFor(name).status(signal);
+    const { lifeCount, mediaReady, loaded, ...told } = await this.deviceFor(name).status(signal);
     this.#stands({ name, ...told });
-    const known = this.#parts.accounting.ask({ name: "printer", printer: name })?.capabilities?.mediaReady;
+    const known = this.#parts.accounting.ask({ name: "printer", printer: name })?.capabilities;
     // Other paper is loaded: the next round asks for the capabilities.
-    if (mediaReady && known && mediaReady.join() !== known.join()) this.#probedAt.delete(name);
+    if (mediaReady && known?.mediaReady && mediaReady.join() !== known.mediaReady.join()) this.#probedAt.delete(name);
+    if (loaded && known?.loaded && JSON.stringify(loaded) !== JSON.stringify(known.loaded)) this.#probedAt.delete(name);
     if (lifeCount) this.#parts.pages?.note(deviceOf({ uri: this.addressOf(name) }), lifeCount);
   }
 

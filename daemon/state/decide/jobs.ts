@@ -12,6 +12,7 @@ import type { Command } from "../commands.ts";
 import { hasChoice } from "../../domain/unit.ts";
 import { keys } from "../keys.ts";
 import type { Stamp, View } from "../view.ts";
+import { checkOptionConflicts, checkOptionsLevel } from "./print-options.ts";
 import { forgetWait, tell } from "./messages.ts";
 import { endJob, hasEnded } from "./ending.ts";
 import type { EarlierRows } from "./repeat.ts";
@@ -62,7 +63,7 @@ export function changeJob(command: Command<"change-job">, view: View): Job | Ref
   if (!job) return notFound;
   if (!isHeld(job)) return busy(view, job);
   if (job.order !== undefined && command.by.kind !== "operator") return refuse("order-state");
-  const problem = command.ticket && ticketProblem(command.ticket);
+  const problem = command.ticket && (ticketProblem(command.ticket) ?? checkOptionsLevel(view, command.ticket));
   if (problem) return problem;
   const unfit = command.fields && refusesValues(view.get(keys.jobFields) ?? [], command.fields);
   if (unfit) return unfit;
@@ -103,7 +104,7 @@ export function ticketProblem(ticket: Ticket): Refusal | undefined {
     return refuse("bad-input", { field: "number-up", detail: "options", options: "1, 2, 4, 6, 9, 16" });
   if (ticket.pageRanges?.some(([from, to]) => !whole(from) || !whole(to) || to < from))
     return refuse("bad-input", { field: "page-ranges", detail: "too-small", n: 1 });
-  return undefined;
+  return checkOptionConflicts(ticket);
 }
 
 /** Claimed from the sending device by someone who proved who they are there. */

@@ -9,6 +9,7 @@ import type { PrinterName } from "../../domain/ids.ts";
 import { atLeast, type Job } from "../../domain/job.ts";
 import type { Command } from "../commands.ts";
 import { type OwnPrices, pricesFor, type Quote, quote } from "../../domain/price.ts";
+import { optionFeatures } from "../../domain/print-options.ts";
 import { displayName, type Feature, isPaused, type Printer, type Queue } from "../../domain/printing.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { RuleOutcome } from "../../domain/rule.ts";
@@ -165,7 +166,8 @@ function unableTo(
   const able = others.find(can);
   const other = able ? displayName(able) : "";
   if (feature === "document-format") return refuse("document-format-not-supported", { name: printer.name, format, other });
-  return refuse("printer-not-compatible", { name: printer.name, feature, other });
+  const option = optionFeatures.find((each) => each === feature);
+  return refuse("printer-not-compatible", { name: printer.name, feature, other, ...defined({ option }) });
 }
 
 /** Says whether `by` may have the job printed at this printer: an operator, a user who may release it, or the box itself where the queue prints without a card. */

@@ -5,13 +5,15 @@ import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { zero } from "../../domain/money.ts";
 import { isPool } from "../../domain/pool.ts";
 import { comingAfter, type PriceProfile, type Prices, pricesAt } from "../../domain/price.ts";
+import { plainPaper } from "../../domain/print-options.ts";
 import type { Capabilities, Printer, Queue, Terminal } from "../../domain/printing.ts";
 import { mostProfiles, type ReaderProfiles } from "../../domain/reader-profile.ts";
 import type { Command } from "../commands.ts";
 import { keys } from "../keys.ts";
-import { levelOf, poolsFrom, profiledFrom } from "../levels.ts";
+import { levelOf, poolsFrom, printOptionsFrom, profiledFrom } from "../levels.ts";
 import type { View } from "../view.ts";
 import { endAlerts } from "./alerts.ts";
+import { checkQueueDefaults } from "./print-options.ts";
 import { audit } from "./users.ts";
 import { isStale, nextVersion } from "./versions.ts";
 import { withoutEmpty } from "./emptied.ts";
@@ -131,6 +133,8 @@ export function setQueue(command: Command<"set-queue">, view: View): Queue | Ref
   if (queue.printers.length === 0) return refuse("bad-input", { field: "printers", detail: "too-few", n: 1 });
   if (isPool(queue) && levelOf(view.get(keys.meta)) < poolsFrom) return refuse("upgrade-under-way");
   for (const name of queue.printers) if (!view.get(keys.printer(name))) return unknown("printer", name);
+  const badDefaults = checkQueueDefaults(view, queue, before);
+  if (badDefaults) return badDefaults;
   view.put(keys.queue(queue.name), queue);
   if (command.makeDefault || !view.get(keys.defaultQueue)) view.put(keys.defaultQueue, queue.name);
   changed(view, command, "queue set", queue.name, `${queue.mode} ${queue.printers.join(" ")}`);
@@ -159,7 +163,7 @@ export function setPrice(command: Command<"set-price">, view: View): PriceProfil
   if (mono === undefined || color === undefined || (isLater && !before))
     return refuse("bad-input", { field: "price", detail: "new-price", name });
   const prices: Prices = { ...pricesOf(basis), ...change, mono, color, sizes: { ...basis?.sizes, ...change.sizes } };
-  const problem = priceProblem(prices);
+  const problem = priceProblem(prices) ?? checkOptionPrices(view, prices);
   if (problem) return problem;
   const planned = from !== "never" && kept?.next && kept.next.from > view.at ? kept.next : undefined;
   const coming = isLater ? { ...prices, from } : planned && before && comingAfter(before, prices, planned);
@@ -172,6 +176,17 @@ export function setPrice(command: Command<"set-price">, view: View): PriceProfil
   view.put(keys.price(profile.name), profile);
   changed(view, command, "price set", profile.name);
   return profile;
+}
+
+const maxPricedPaperTypes = 64;
+
+function checkOptionPrices(view: View, { finishes = {}, paperTypes = {} }: Prices): Refusal | undefined {
+  const amounts = [...Object.values(finishes), ...Object.values(paperTypes)];
+  if (amounts.some((amount) => amount < 0)) return refuse("bad-input", { field: "price", detail: "too-small", n: 0 });
+  if (Object.keys(paperTypes).length > maxPricedPaperTypes)
+    return refuse("bad-input", { field: "paperType", detail: "too-many", n: maxPricedPaperTypes });
+  if (Object.hasOwn(paperTypes, plainPaper)) return refuse("bad-input", { field: "paperType", detail: "plain-paper" });
+  return amounts.length > 0 && levelOf(view.get(keys.meta)) < printOptionsFrom ? refuse("upgrade-under-way") : undefined;
 }
 
 function pricesOf<P extends Partial<PriceProfile>>(profile: P | undefined): Omit<P, "name" | "version" | "next"> {

@@ -2,6 +2,7 @@
 import { Readable } from "node:stream";
 import { defined } from "../../../daemon/domain/defined.ts";
 import type { Command, CommandName, Outcome } from "../../../daemon/state/commands.ts";
+import { ownLevel } from "../../../daemon/state/levels.ts";
 import type { Answer, Query, QueryName } from "../../../daemon/state/queries.ts";
 import type { DocumentFormat } from "../../../daemon/domain/document.ts";
 import type { BoxId, JobId, PriceName, PrinterName, QueueName, UserId } from "../../../daemon/domain/ids.ts";
@@ -81,10 +82,14 @@ export class MemoryService implements PrintService {
     return queue;
   }
 
+  level = ownLevel;
+
   ask = <N extends QueryName>(query: Query<N>): Answer<N> => (query.name === "engines" ? [] : this.#answer(query as Query)) as Answer<N>;
 
   #answer(query: Query): unknown {
     switch (query.name) {
+      case "level":
+        return this.level;
       case "queue":
         return this.queues.find((each) => each.name === query.queue);
       case "queue-by-name":

@@ -19,7 +19,7 @@ import { isSweep } from "../../runner/sweeps.ts";
 const zone = "Europe/Paris";
 const able: Capabilities = {
   ...{ makeModel: "Test", formats: ["application/pdf"], color: true, duplex: true, copies: 99, media: [], askedAt: 1 },
-  ...{ colorModes: ["auto", "color", "monochrome"], finishings: { staple: 4 } },
+  ...{ colorModes: ["auto", "color", "monochrome"], finishes: ["staple", "fold-half"], paperTypes: ["cardstock"] },
 };
 const dayMs = 86_400_000;
 const noon = Date.UTC(2026, 7, 25, 12);
@@ -53,6 +53,8 @@ class SchoolOffice {
       ...{ name: "default" as PriceName, mono: money(tariff.mono), color: money(tariff.color) },
       ...{ sizes: { a5: inPermille(tariff.a5), a3: inPermille(tariff.a3) }, duplex: inPermille(tariff.duplex) },
       ...{ sheet: money(tariff.sheet), finishing: money(tariff.finishing) },
+      finishes: { fold: money(tariff.fold) },
+      paperTypes: { cardstock: money(tariff.card) },
       groups: Object.fromEntries(tariff.groups.map((share, i) => [`group ${i}`, inPermille(share)])),
     };
     world.must({ name: "set-price", by, profile });
@@ -94,6 +96,8 @@ class SchoolOffice {
       ...{ ...plainTicket, copies: wish.copies, color: wish.black ? "monochrome" : "auto" },
       ...(wish.bothSides ? { sides: "two-sided-long-edge" } : {}),
       ...(wish.staple ? { finishing: "staple" } : {}),
+      ...(wish.fold ? { finishes: ["fold-half"] } : {}),
+      ...(wish.card ? { paperType: "cardstock" } : {}),
     };
     arrive(world, { ...jobOf(id, { pages: document, copiesInside: 1, engine: "test" }), ticket });
     const all = reckon(document, wish, this.#tariff);
@@ -142,6 +146,8 @@ const tariff: fc.Arbitrary<Tariff> = fc.record({
   ...{ mono: fc.integer({ min: 1, max: 999 }), color: fc.integer({ min: 1, max: 2999 }) },
   ...{ a5: fc.constantFrom("0.5", "0.705", "1"), a3: fc.constantFrom("1", "1.5", "2"), duplex: fc.constantFrom("0.9", "0.333", "1") },
   ...{ sheet: fc.constantFrom(0, 7, 50), finishing: fc.constantFrom(0, 133), groups: fc.array(share, { maxLength: 2 }) },
+  fold: fc.constantFrom(0, 71),
+  card: fc.constantFrom(0, 333),
 });
 const limitOf = (owner: Limit["owner"]): fc.Arbitrary<readonly Limit[]> =>
   fc
@@ -163,6 +169,8 @@ const limits = fc.tuple(limitOf("user"), limitOf("department"), limitOf("activit
 const pageKind: fc.Arbitrary<PageKind> = fc.record({ color: fc.boolean(), size: fc.constantFrom("a4", "a4", "a5", "a3") });
 const wish: fc.Arbitrary<PrintOptions> = fc.record({
   ...{ copies: fc.constantFrom(1, 1, 2, 3), black: fc.boolean(), bothSides: fc.boolean(), staple: fc.boolean() },
+  fold: fc.boolean(),
+  card: fc.boolean(),
 });
 type Act = (office: SchoolOffice) => void;
 const acts: fc.Arbitrary<Act> = fc.oneof(
@@ -203,9 +211,9 @@ const acts: fc.Arbitrary<Act> = fc.oneof(
 );
 
 test("three black pages at 0.05 cost 0.135 on both sides with 0.9, by the pencil and by the box", () => {
-  const list: Tariff = { mono: 500, color: 2000, a5: "1", a3: "2", duplex: "0.9", sheet: 0, finishing: 0, groups: [] };
+  const list: Tariff = { mono: 500, color: 2000, a5: "1", a3: "2", duplex: "0.9", sheet: 0, finishing: 0, fold: 0, card: 0, groups: [] };
   const black = { color: false, size: "a4" } as const;
-  const order: PrintOptions = { copies: 1, black: false, bothSides: true, staple: false };
+  const order: PrintOptions = { copies: 1, black: false, bothSides: true, staple: false, fold: false, card: false };
   assert.equal(reckon([black, black, black], order, list).price, 1350);
   const office = new SchoolOffice([], list);
   office.topUp(1350);

@@ -27,6 +27,9 @@ export interface Tariff {
   readonly duplex: string;
   readonly sheet: number;
   readonly finishing: number;
+  /** Per folded copy, and per sheet of card. */
+  readonly fold: number;
+  readonly card: number;
   /** Share of each of the person's groups. */
   readonly groups: readonly string[];
 }
@@ -36,6 +39,8 @@ export interface PrintOptions {
   readonly black: boolean;
   readonly bothSides: boolean;
   readonly staple: boolean;
+  readonly fold: boolean;
+  readonly card: boolean;
 }
 
 export interface Use {
@@ -60,7 +65,8 @@ export function reckon(document: readonly PageKind[], wish: PrintOptions, tariff
     return rounded(times(times(page, fraction(isTwoSided ? tariff.duplex : "1")), whole(of.length)));
   });
   const stapled = wish.staple && isWhole && sheetsOf(document.length) > 1 ? wish.copies : 0;
-  const everybodys = [...lines, tariff.sheet * sheets, tariff.finishing * stapled].reduce((sum, line) => sum + line, 0);
+  const extras = [wish.fold && isWhole ? tariff.fold * wish.copies : 0, wish.card ? tariff.card * sheets : 0];
+  const everybodys = [...lines, tariff.sheet * sheets, tariff.finishing * stapled, ...extras].reduce((sum, line) => sum + line, 0);
   const [cheapest = "1"] = tariff.groups.toSorted((a, b) => Number(a) - Number(b));
   return {
     price: rounded(times(whole(everybodys), fraction(cheapest))),

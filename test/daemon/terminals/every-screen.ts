@@ -196,6 +196,18 @@ export const screens: readonly Screen[] = [
     ),
   ),
   { state: "pages", title: "Rapport", now: 1, digits: "", ...who },
+  {
+    state: "choices",
+    entries: [
+      { option: "paperType", value: "com.hp.glossy-brochure-extraheavyweight" },
+      { option: "staple", value: "staple-bottom-right" },
+    ],
+    page: 1,
+    pages: 4,
+    price: money(4400),
+    ...who,
+  },
+  { state: "choices", option: "tray", entries: [{ option: "tray", value: "tray-2", chosen: true }], page: 1, pages: 1, ...who },
   { state: "pages", title: "Rapport", now: 20_000, from: 20_000, digits: "", ...who },
   { state: "copies", title: "Rapport", now: 999, digits: "", ...who },
   { state: "copies", title: "Rapport", now: 1, digits: "999", ...who },

@@ -111,7 +111,7 @@ export class Life {
   #shown(screen: Screen): void {
     if (this.#deserted) {
       assert.ok(
-        !["told", "list", "job", "copies", "pages", "secret", "basket", "deleting", "notice"].includes(screen.state),
+        !["told", "list", "job", "copies", "pages", "choices", "secret", "basket", "deleting", "notice"].includes(screen.state),
         `${screen.state} shown to anybody`,
       );
       if (screen.state === "result") assert.deepEqual([screen.credit, screen.waiting], [undefined, 0]);

@@ -177,7 +177,7 @@ export class MemoryService implements TerminalService {
     const facts = this.held.get(id)?.document?.facts;
     const gone = this.away.has(id) ? { away: { box: "north", seenAt: Date.UTC(2026, 0, 5, 9, 2) } } : {};
     const able = this.able.get(printer);
-    const does = { finishings: finishingsOf([able]), ...(facts ? { leavesOut: leftOut(ticket, facts, able) } : {}) };
+    const does = { finishings: finishingsOf([able]), options: able ?? {}, ...(facts ? { leavesOut: leftOut(ticket, facts, able) } : {}) };
     return { ...gone, ...does, ...(stopped ? { stopped } : {}), ...(this.rules.keepsColor ? { keepsColor: true } : {}) };
   }
 

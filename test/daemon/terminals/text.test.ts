@@ -14,7 +14,7 @@ import { problems, row, screens, who } from "./every-screen.ts";
 const readers: readonly Viewer[] = (["fr", "en"] as const).map((language) => ({ language, currency: "EUR", zone: "Europe/Paris" }));
 
 test("every state is here, with its words in both languages", () => {
-  assert.equal(new Set(screens.map(({ state }) => state)).size, 25);
+  assert.equal(new Set(screens.map(({ state }) => state)).size, 26);
 });
 
 test("every screen fits eighty columns, says something, and ends with what the keys do wherever a key does something", () => {

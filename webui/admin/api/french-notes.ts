@@ -5,6 +5,8 @@ export const frenchNotes: Readonly<Record<string, string>> = {
   "The receiver takes nothing now; all later events wait": "le destinataire ne prend rien ; les événements suivants attendent",
   "Jobs print only with a value": "sans valeur, rien ne s'imprime",
   "Only these values; absent: any text": "seulement ces valeurs ; absent : tout texte",
+  "options that its jobs start from": "options par défaut de ses impressions",
+  "all options that its jobs start from; empty: none": "toutes les options par défaut de ses impressions ; vide : aucune",
   "Extra fields, by their names": "champs en plus, par leur nom",
   "Who approved or refused it": "qui l'a approuvé ou refusé",
   "Only people of this group leave, and everybody in the list joins it":

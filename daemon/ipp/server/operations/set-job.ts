@@ -12,26 +12,32 @@ import { actorOf } from "../sender.ts";
 import { heldFor, holdOf, readTicket, settable } from "../ticket.ts";
 import { isAddressed, owned, tellJob } from "./target-job.ts";
 
-/** Field of a ticket for each attribute, to delete it. */
-const fieldOf: Readonly<Record<string, keyof Ticket>> = {
-  copies: "copies",
-  sides: "sides",
-  "print-color-mode": "color",
-  "number-up": "numberUp",
-  "page-ranges": "pageRanges",
-  media: "media",
-  "media-col": "media",
-  "print-quality": "quality",
-  finishings: "finishing",
+/** Fields of a ticket for each attribute, to delete them. */
+const fieldsOf: Readonly<Record<string, readonly (keyof Ticket)[]>> = {
+  copies: ["copies"],
+  sides: ["sides"],
+  "print-color-mode": ["color"],
+  "number-up": ["numberUp"],
+  "page-ranges": ["pageRanges"],
+  media: ["media"],
+  "media-col": ["media", "tray", "paperType"],
+  "print-quality": ["quality"],
+  finishings: ["finishing", "finishes"],
+  "finishings-col": ["finishing", "finishes"],
+  "multiple-document-handling": ["uncollated"],
+  "orientation-requested": ["orientation"],
+  "output-bin": ["outputBin"],
+  "print-scaling": ["scaling"],
 };
 
 const isDeletion = ({ values }: Attribute): boolean => values[0]?.tag === tags.deleteAttribute;
 
-/** Without what is deleted: it is as if the client had never asked for it. */
-function without(ticket: Ticket, deleted: readonly Attribute[]): Ticket {
-  const fields = new Set(deleted.map(({ name }) => fieldOf[name]));
-  const kept = Object.entries(ticket).filter(([field]) => !fields.has(field as keyof Ticket));
-  return { ...plainTicket, ...Object.fromEntries(kept) };
+/** Without what is deleted: it is as if the client had never asked for it, so the queue's defaults hold. */
+function without(ticket: Ticket, deleted: readonly Attribute[], defaults: Ticket): Ticket {
+  const fields = new Set<string>(deleted.flatMap(({ name }) => fieldsOf[name] ?? []));
+  const kept = Object.entries(ticket).filter(([field]) => !fields.has(field));
+  const restored = Object.entries(defaults).filter(([field]) => fields.has(field));
+  return { ...plainTicket, ...Object.fromEntries([...kept, ...restored]) };
 }
 
 export async function setJobAttributes(call: Call, context: IppContext): Promise<Answer> {
@@ -48,11 +54,12 @@ export async function setJobAttributes(call: Call, context: IppContext): Promise
   if (isEnded(state.state) || view.state !== "pending-held") return say(statuses.notPossible, `The job is ${state.state}.`);
   const deleted = call.template.filter(isDeletion);
   const wanted = call.template.filter((each) => !isDeletion(each) && each.name !== "job-name");
+  const offer = offerOf(queue, context.service);
   const before = {
-    ticket: without(view.job.ticket, deleted),
+    ticket: without(view.job.ticket, deleted, offer.defaults),
     ...heldFor(deleted.some(({ name }) => name === "job-hold-until") ? "no-hold" : holdOf(view.job)),
   };
-  const { ticket, heldByClient, holdUntil, unsupported: impossible } = readTicket(wanted, offerOf(queue, context.service), before);
+  const { ticket, heldByClient, holdUntil, unsupported: impossible } = readTicket(wanted, offer, before);
   if (impossible.length > 0) return unsupported(statuses.attributesOrValuesNotSupported, impossible, "This queue cannot do all of it.");
   const title = clean(textOf(call.template, "job-name") ?? "");
   const change: JobChange = {

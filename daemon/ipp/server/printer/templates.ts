@@ -1,14 +1,27 @@
 // Job template attributes (RFC 8011 §5.2, PWG 5100.7, .13): options of a job at this queue, and their defaults. Clients switch their
 // options on by them, so only those are listed that are carried through to a printer.
+import { finishesOf, finishNumbers } from "../../../domain/finishes.ts";
+import { orientations, plainPaper } from "../../../domain/print-options.ts";
 import { boolean, collection, enumeration, integer, keyword, outOfBand, range, setOf } from "../../protocol/build.ts";
-import { finishingNumbers, type FinishingTemplate, templatesOf } from "../../protocol/finishings.ts";
-import { margin, mediaCol, mediaSize, mediaSource, mediaType } from "../../protocol/media.ts";
+import { collationKeywords, finishingNumbers, noFinishing, orientationNumber } from "../../protocol/finishings.ts";
+import { keywordOrName, margin, type Media, mediaCol, mediaSize } from "../../protocol/media.ts";
 import { type Attribute, tags } from "../../protocol/message.ts";
 import { coverSheets, holdsOffered, sidesOffered } from "../ticket.ts";
 import { choice, type PrinterAttribute, type PrinterSubject, template } from "./line.ts";
 
 const mediaNames = ({ offer }: PrinterSubject): readonly string[] => offer.media.map((each) => each.name);
-const columns = ({ offer }: PrinterSubject): readonly (readonly Attribute[])[] => offer.media.map(mediaCol);
+
+/** Entries of `media-col` for these sizes: the queue's default paper first, then plain paper, then the special paper that is loaded. */
+function mediaColumns({ offer }: PrinterSubject, sizes: readonly Media[]): readonly (readonly Attribute[])[] {
+  const { usualMedia, defaults, options } = offer;
+  const columns = [
+    ...(defaults.tray === undefined && defaults.paperType === undefined ? [] : [mediaCol(usualMedia, defaults)]),
+    ...sizes.map((size) => mediaCol(size)),
+    ...options.specialPaper.flatMap((paper) => sizes.filter(({ name }) => name === paper.media).map((size) => mediaCol(size, paper))),
+  ];
+  return [...new Map(columns.map((column) => [JSON.stringify(column), column])).values()];
+}
+
 const mediaColNames = [
   "media-size",
   "media-size-name",
@@ -24,19 +37,17 @@ const mediaColNames = [
 const leftToThePrinter = (name: string): readonly PrinterAttribute[] =>
   choice(name, (suffixed) => ({ default: () => keyword(suffixed, "auto"), supported: () => keyword(suffixed, "auto") }));
 
-const finishingTemplates = ({ offer }: PrinterSubject): readonly FinishingTemplate[] => [
-  ...new Set(offer.finishings.flatMap((each) => templatesOf(each))),
-];
-const finishingCol = (name: FinishingTemplate): readonly Attribute[] => [keyword("finishing-template", name)];
+const finishingTemplates = ({ offer }: PrinterSubject): readonly string[] => ["none", ...offer.options.finishes];
+const finishingCol = (name: string): readonly Attribute[] => [keyword("finishing-template", name)];
 
 const layout: readonly PrinterAttribute[] = [
   ...choice("copies", (name) => ({ default: () => integer(name, 1), supported: ({ offer }) => range(name, 1, offer.copies) })),
   ...choice("sides", (name) => ({
-    default: () => keyword(name, "one-sided"),
+    default: ({ offer }) => keyword(name, offer.defaults.sides),
     supported: ({ offer }) => setOf(name, tags.keyword, sidesOffered(offer)),
   })),
   ...choice("print-color-mode", (name) => ({
-    default: () => keyword(name, "auto"),
+    default: ({ offer }) => keyword(name, offer.defaults.color),
     supported: ({ offer }) => setOf(name, tags.keyword, offer.colorModes),
   })),
   ...choice("number-up", (name) => ({
@@ -50,23 +61,46 @@ const layout: readonly PrinterAttribute[] = [
     default: () => enumeration(name, 4),
     supported: ({ offer }) => setOf(name, tags.enum, offer.qualities),
   })),
+  ...choice("orientation-requested", (name) => ({
+    default: ({ offer: { defaults } }) =>
+      defaults.orientation ? enumeration(name, orientationNumber(defaults.orientation)) : outOfBand(name, tags.noValue),
+    supported: ({ offer }) =>
+      setOf(
+        name,
+        tags.enum,
+        orientations.filter((each) => each === "portrait" || offer.options.orientations.includes(each)).map(orientationNumber),
+      ),
+  })),
+  ...choice("print-scaling", (name) => ({
+    default: ({ offer }) => keyword(name, offer.defaults.scaling ?? "auto"),
+    supported: ({ offer }) => keyword(name, "auto", ...offer.options.scalings),
+  })),
+  ...leftToThePrinter("print-content-optimize"),
+  ...leftToThePrinter("print-rendering-intent"),
+];
+
+const finishing: readonly PrinterAttribute[] = [
   ...choice("finishings", (name) => ({
-    default: () => enumeration(name, ...finishingNumbers()),
-    supported: ({ offer }) => setOf(name, tags.enum, [...new Set(offer.finishings.flatMap((each) => finishingNumbers(each)))]),
+    default: ({ offer }) => enumeration(name, ...finishingNumbers(finishesOf(offer.defaults))),
+    supported: ({ offer }) => enumeration(name, noFinishing, ...offer.options.finishes.map((finish) => finishNumbers[finish])),
   })),
   template("finishing-template-supported", (subject) => setOf("finishing-template-supported", tags.keyword, finishingTemplates(subject))),
-  template("finishings-col-default", () => collection("finishings-col-default", finishingCol("none"))),
+  template("finishings-col-default", ({ offer }) => {
+    const [first = "none", ...more] = finishesOf(offer.defaults);
+    return collection("finishings-col-default", finishingCol(first), ...more.map(finishingCol));
+  }),
   template("finishings-col-supported", () => keyword("finishings-col-supported", "finishing-template")),
   ...["finishings-col-database", "finishings-col-ready"].map((name) =>
     template(name, (subject) => setOf(name, tags.begCollection, finishingTemplates(subject).map(finishingCol))),
   ),
-  ...choice("orientation-requested", (name) => ({ default: () => outOfBand(name, tags.noValue), supported: () => enumeration(name, 3) })),
-  ...leftToThePrinter("output-bin"),
-  ...leftToThePrinter("print-content-optimize"),
-  ...leftToThePrinter("print-rendering-intent"),
+  ...choice("output-bin", (name) => ({
+    default: ({ offer }) => keywordOrName(name, offer.defaults.outputBin ?? "auto"),
+    supported: ({ offer }) => keywordOrName(name, "auto", ...offer.options.outputBins),
+  })),
   ...choice("multiple-document-handling", (name) => ({
-    default: () => keyword(name, "separate-documents-collated-copies"),
-    supported: () => keyword(name, "separate-documents-collated-copies", "single-document"),
+    default: ({ offer }) => keyword(name, collationKeywords[offer.defaults.uncollated ? "uncollated" : "collated"]),
+    supported: ({ offer }) =>
+      keyword(name, collationKeywords.collated, ...(offer.options.uncollated ? [collationKeywords.uncollated] : []), "single-document"),
   })),
 ];
 
@@ -93,17 +127,21 @@ const media: readonly PrinterAttribute[] = [
     ),
   ),
   ...choice("media-col", (name) => ({
-    default: ({ offer }) => collection(name, mediaCol(offer.usualMedia)),
+    default: ({ offer }) => collection(name, mediaCol(offer.usualMedia, offer.defaults)),
     supported: () => keyword(name, ...mediaColNames),
   })),
-  template("media-col-ready", ({ offer }) => setOf("media-col-ready", tags.begCollection, offer.ready.map(mediaCol))),
-  { name: "media-col-database", kind: "explicit", tell: (subject) => setOf("media-col-database", tags.begCollection, columns(subject)) },
+  template("media-col-ready", (subject) => setOf("media-col-ready", tags.begCollection, mediaColumns(subject, subject.offer.ready))),
+  {
+    name: "media-col-database",
+    kind: "explicit",
+    tell: (subject) => setOf("media-col-database", tags.begCollection, mediaColumns(subject, subject.offer.media)),
+  },
   template("media-size-supported", ({ offer }) => setOf("media-size-supported", tags.begCollection, offer.media.map(mediaSize))),
-  template("media-source-supported", () => keyword("media-source-supported", mediaSource)),
-  template("media-type-supported", () => keyword("media-type-supported", mediaType)),
+  template("media-source-supported", ({ offer }) => keywordOrName("media-source-supported", "auto", ...offer.options.trays)),
+  template("media-type-supported", ({ offer }) => keywordOrName("media-type-supported", plainPaper, ...offer.options.paperTypes)),
   ...["bottom", "left", "right", "top"].map((side) =>
     template(`media-${side}-margin-supported`, () => integer(`media-${side}-margin-supported`, margin)),
   ),
 ];
 
-export const templates: readonly PrinterAttribute[] = [...layout, ...handling, ...media];
+export const templates: readonly PrinterAttribute[] = [...layout, ...finishing, ...handling, ...media];

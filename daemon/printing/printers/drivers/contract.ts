@@ -3,6 +3,7 @@ import type { Ticket } from "../../../domain/document.ts";
 import type { Evidence, ExpectedPages } from "../../../domain/evidence.ts";
 import type { ReservationId } from "../../../domain/ids.ts";
 import type { PaperLevel } from "../../../domain/paper-level.ts";
+import type { LoadedTray } from "../../../domain/print-options.ts";
 import type { Capabilities, LifeCount, Supply } from "../../../domain/printing.ts";
 import type { PrinterTrouble } from "../../../runtime/faults.ts";
 
@@ -16,6 +17,8 @@ export interface PrinterStatus {
   readonly paperLevels?: readonly PaperLevel[];
   /** Paper that lies in it; absent where it does not say. */
   readonly mediaReady?: readonly string[];
+  /** Paper in each tray; absent: not reported. */
+  readonly loaded?: readonly LoadedTray[];
   /** Absent where it tells none, or is printing for this box. */
   readonly lifeCount?: LifeCount;
   /** Reason why it reported less than it could: its SNMP agent refuses the user. */

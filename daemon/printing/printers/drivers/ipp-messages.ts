@@ -27,7 +27,7 @@ import {
 import { jobStates, operations, printerStates } from "../../../ipp/protocol/codes.ts";
 import { type Attribute, type Group, type Message, type Resolution, tags } from "../../../ipp/protocol/message.ts";
 import type { PrinterStatus, PrintOrder } from "./contract.ts";
-import { optionAttributes, readOptions } from "./ipp-options.ts";
+import { optionAttributes, readLoadedTrays, readOptions } from "./ipp-options.ts";
 import { readPaperLevels, readSupplies, supplyWords } from "./ipp-supplies.ts";
 import { cut, printable } from "./printer-text.ts";
 import { pricedAttributes, ticketAttributes } from "./ticket.ts";
@@ -115,7 +115,7 @@ export const askPrinter = (asker: Requester): Message =>
 /** Builds the Get-Printer-Attributes request for a printer's state, loaded paper and supplies. */
 export const askStatus = (asker: Requester): Message =>
   request(operations.getPrinterAttributes, asker, {
-    operation: asking("printer-state", "printer-state-reasons", "media-ready", ...supplyWords),
+    operation: asking("printer-state", "printer-state-reasons", "media-ready", "media-col-ready", ...supplyWords),
   });
 
 const jobName = (order: PrintOrder): Attribute =>
@@ -266,8 +266,10 @@ export function readStatus(answer: Message): PrinterStatus | undefined {
   const number = numberOf(from, "printer-state");
   const state = Object.entries(printerStates).find(([, each]) => each === number)?.[0] as PrinterStatus["state"] | undefined;
   const { mediaReady } = mediaInside(from);
+  const loaded = readLoadedTrays(from);
   const reasons = keywords(from, "printer-state-reasons", mostReasons);
-  return state && { state, reasons, supplies: readSupplies(answer), ...readPaperLevels(answer), ...(mediaReady ? { mediaReady } : {}) };
+  const paper = { ...readPaperLevels(answer), ...defined({ mediaReady }), ...(loaded.length > 0 ? { loaded } : {}) };
+  return state && { state, reasons, supplies: readSupplies(answer), ...paper };
 }
 
 /** Ways to turn the back of a sheet, in the order of Apple's DM1 to DM4. */

@@ -57,7 +57,7 @@ function readFinishes(numbers: readonly number[]): Pick<OptionCapabilities, "fin
 
 /** Reads `media-col-ready`. Printers list one tray several times, once for each set of margins. */
 export function readLoadedTrays(printer: Group | undefined): readonly LoadedTray[] {
-  const sizes = [...textsOf(printer, "media-ready"), ...textsOf(printer, "media-supported")].flatMap((name) => parseMedia(name) ?? []);
+  const sizes = textsOf(printer, "media-ready").flatMap((name) => parseMedia(name) ?? []);
   const nameIn = (entry: readonly Attribute[], member: string): string | undefined =>
     textsOf(entry, member).find((name) => name !== "auto" && isOptionName(name));
   const trays = new Map<string, LoadedTray>();

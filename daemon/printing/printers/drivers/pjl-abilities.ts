@@ -3,6 +3,7 @@ import { defined } from "../../../domain/defined.ts";
 import { mostCopies } from "../../../domain/document.ts";
 import type { Capabilities } from "../../../domain/printing.ts";
 import type { PjlEntries } from "./pjl-answers.ts";
+import { capabilitiesOf, type PjlOptions, readPjlOptions } from "./pjl-options.ts";
 import { mediaOf } from "./pjl-paper.ts";
 import { cut } from "./printer-text.ts";
 
@@ -13,6 +14,8 @@ export interface PjlAbilities {
   /** Command that makes copies: QTY whole ones, COPIES each page several times. */
   readonly quantity?: "QTY" | "COPIES";
   readonly binding: boolean;
+  /** Absent: it listed no variables. */
+  readonly options?: PjlOptions;
 }
 
 const formats: Readonly<Record<string, string>> = {
@@ -77,7 +80,9 @@ export function abilitiesOf(
   // PCL 5 says itself how often a page comes, which only QTY multiplies.
   const isOld = languages.size === 1 && languages.has("application/vnd.hp-PCL");
   const mediaDefault = mediaOf(variables.get("PAPER")?.value ?? "");
-  const quantity = (["QTY", ...(isOld ? [] : (["COPIES"] as const))] as const).find((name) => variables.has(name));
+  const quantities = (["QTY", ...(isOld ? [] : (["COPIES"] as const))] as const).filter((name) => variables.has(name));
+  const [quantity] = quantities;
+  const options = readPjlOptions(variables);
   return {
     capabilities: {
       makeModel,
@@ -88,9 +93,12 @@ export function abilitiesOf(
       media: mediaIn(config, variables),
       ...defined({ mediaDefault }),
       ...(color && modes.includes("GRAYSCALE") ? { colorModes: ["auto", "monochrome", "color"] } : {}),
+      ...capabilitiesOf(options),
+      ...(quantity ? { collations: quantities.map((name) => (name === "QTY" ? "collated" : "uncollated")) } : {}),
       askedAt,
     },
     languages,
+    options,
     binding: variables.has("BINDING"),
     ...defined({ quantity }),
   };

@@ -2,6 +2,7 @@
 // Names given by users are put between quotes, so a quote or a line end in one would start a command.
 import type { Ticket } from "../../../domain/document.ts";
 import type { PjlAbilities } from "./pjl-abilities.ts";
+import { optionCommands } from "./pjl-options.ts";
 import { paperOf } from "./pjl-paper.ts";
 
 /** Universal Exit Language: whatever the printer was doing, commands follow. */
@@ -49,7 +50,7 @@ export interface PjlJob {
 
 /** Commands before the document. They set everything that was priced, which would otherwise come from the printer's own defaults. */
 export function openJob({ token, title, user, ticket, format }: PjlJob, able: PjlAbilities): string {
-  const { capabilities, languages, quantity, binding } = able;
+  const { capabilities, languages, binding, options } = able;
   const language = languages.get(format);
   const paper = ticket.media === undefined ? undefined : paperOf(ticket.media);
   const twoSided = ticket.sides !== "one-sided";
@@ -57,15 +58,22 @@ export function openJob({ token, title, user, ticket, format }: PjlJob, able: Pj
     ...listening,
     `JOB NAME=${quoted(`${token} ${title}`)}`,
     `SET USERNAME=${quoted(user)}`,
-    quantity && `SET ${quantity}=${ticket.copies}`,
+    ...copyCommands(ticket, able),
     capabilities.duplex && `SET DUPLEX=${twoSided ? "ON" : "OFF"}`,
     capabilities.duplex && twoSided && binding && `SET BINDING=${ticket.sides === "two-sided-short-edge" ? "SHORTEDGE" : "LONGEDGE"}`,
     capabilities.colorModes?.includes("monochrome") && `SET RENDERMODE=${ticket.color === "monochrome" ? "GRAYSCALE" : "COLOR"}`,
     paper && `SET PAPER=${paper}`,
+    ...(options ? optionCommands(ticket, options) : []),
     // Without it the printer finds out by itself, which those that name no languages must.
     language && `ENTER LANGUAGE=${language}`,
   ];
   return commands(...(told.filter((line) => typeof line === "string" && line !== "") as string[]));
+}
+
+/** QTY repeats the whole document and COPIES each page. A printer with both multiplies them. */
+function copyCommands({ copies, uncollated }: Ticket, { quantity, capabilities }: PjlAbilities): readonly string[] {
+  if (quantity === "QTY" && uncollated && capabilities.collations?.includes("uncollated")) return ["SET QTY=1", `SET COPIES=${copies}`];
+  return quantity ? [`SET ${quantity}=${copies}`] : [];
 }
 
 /**

@@ -1,12 +1,13 @@
 // Translates a ticket into a printer's attributes. Pure; an attribute that a printer does not announce is never sent, so features that it
 // lacks are refused before (`daemon/domain/printing.ts`).
+import { defined } from "../../../domain/defined.ts";
 import type { Ticket } from "../../../domain/document.ts";
-import { finishesOf, finishNumbers, resolveFinish } from "../../../domain/finishes.ts";
+import { finishesOf, resolveFinish } from "../../../domain/finishes.ts";
 import { finishesAt } from "../../../domain/print-options.ts";
 import type { Capabilities } from "../../../domain/printing.ts";
-import { attribute, collection, enumeration, integer, keyword } from "../../../ipp/protocol/build.ts";
-import { collationKeywords, noFinishing, orientationNumber } from "../../../ipp/protocol/finishings.ts";
-import { keywordOrName, mediaSize, parseMedia } from "../../../ipp/protocol/media.ts";
+import { attribute, enumeration, integer, keyword } from "../../../ipp/protocol/build.ts";
+import { collationKeywords, finishingNumbers, orientationNumber } from "../../../ipp/protocol/finishings.ts";
+import { jobMediaCol, keywordOrName } from "../../../ipp/protocol/media.ts";
 import { type Attribute, tags } from "../../../ipp/protocol/message.ts";
 
 /** Job template attributes (RFC 8011 §5.2, PWG 5100.13 §6.2), all of them explicit: a printer's own defaults are not what was priced. */
@@ -34,24 +35,17 @@ export function ticketAttributes(ticket: Ticket, capabilities: Capabilities): re
 }
 
 /** `media` and `media-col` exclude each other (PWG 5100.7), so the size moves into the collection where a tray or a paper type is named. */
-function mediaAttribute({ media, tray, paperType }: Ticket, capabilities: Capabilities): Attribute | undefined {
-  const sizeName = capabilities.media.find((name) => name === media);
-  const members = [
-    ...(tray !== undefined && capabilities.trays?.includes(tray) ? [keywordOrName("media-source", tray)] : []),
-    ...(paperType !== undefined && capabilities.paperTypes?.includes(paperType) ? [keywordOrName("media-type", paperType)] : []),
-  ];
-  if (members.length === 0) return sizeName === undefined ? undefined : keyword("media", sizeName);
-  if (sizeName === undefined) return collection("media-col", members);
-  const size = parseMedia(sizeName);
-  return collection("media-col", [size ? collection("media-size", mediaSize(size)) : keyword("media-size-name", sizeName), ...members]);
+function mediaAttribute(ticket: Ticket, capabilities: Capabilities): Attribute | undefined {
+  const media = capabilities.media.find((name) => name === ticket.media);
+  const tray = capabilities.trays?.find((name) => name === ticket.tray);
+  const paperType = capabilities.paperTypes?.find((name) => name === ticket.paperType);
+  return jobMediaCol(defined({ media, tray, paperType })) ?? (media === undefined ? undefined : keyword("media", media));
 }
 
 function finishingsAttribute(ticket: Ticket, capabilities: Capabilities): Attribute | undefined {
   const available = finishesAt(capabilities);
   if (available.length === 0) return undefined;
-  const finishes = finishesOf(ticket).flatMap((finish) => resolveFinish(finish, available) ?? []);
-  const [first = noFinishing, ...more] = finishes.map((finish) => finishNumbers[finish]);
-  return enumeration("finishings", first, ...more);
+  return enumeration("finishings", ...finishingNumbers(finishesOf(ticket).flatMap((finish) => resolveFinish(finish, available) ?? [])));
 }
 
 /** Attributes that change the print and its price: a printer that ignores one of these would print what was not paid for. */

@@ -36,7 +36,7 @@ async function queueWith(context: { after(end: () => Promise<void>): void }, fin
 
 test("a queue announces what its printers do, and a job keeps what its client asks for", async (context) => {
   const { service, port, send, supported } = await queueWith(context, { staple: 28, punch: 5 });
-  assert.deepEqual(await supported(), [3, 4, 5]);
+  assert.deepEqual(await supported(), [3, 4, 5, 28]);
   const both = await send(5, 4);
   assert.deepEqual([both.status, both.finishing, both.unsupported], [statuses.ok, "staple-punch", []]);
   const told = await ask(port, { code: operations.getJobAttributes, operation: [integer("job-id", both.id)] });
@@ -59,9 +59,10 @@ test("the same is announced and taken as collections, as IPP Everywhere has it",
     operation: [keyword("requested-attributes", "finishing-template-supported", "finishings-col-supported", ...names)],
   });
   const told = groupOf(message, tags.printer);
+  const offered = ["none", "staple", "punch", "staple-dual-left"];
   const templates = (name: string) => collectionsOf(told, name).map((each) => textOf(each, "finishing-template"));
-  assert.deepEqual(textsOf(told, "finishing-template-supported"), ["none", "staple", "punch"]);
-  assert.deepEqual(names.map(templates), [["none", "staple", "punch"], ["none", "staple", "punch"], ["none"], []]);
+  assert.deepEqual(textsOf(told, "finishing-template-supported"), offered);
+  assert.deepEqual(names.map(templates), [offered, offered, ["none"], []]);
   assert.deepEqual([textsOf(told, "finishings-col-supported"), numberOf(told, "document-password-supported")], [["finishing-template"], 0]);
   const send = async (...wanted: [string, ...string[]]) => {
     const [first, ...more] = wanted.map((name) => [keyword("finishing-template", name)]);

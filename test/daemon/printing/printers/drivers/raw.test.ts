@@ -24,6 +24,7 @@ test("it says what it can, and how it is", async (t) => {
     makeModel: "Example LaserPrinter 400",
     formats: ["application/vnd.hp-PCL", "application/vnd.hp-PCLXL", "application/postscript", "application/pdf"],
     color: true,
+    collations: ["collated", "uncollated"],
     colorModes: ["auto", "monochrome", "color"],
     duplex: true,
     copies: 999,

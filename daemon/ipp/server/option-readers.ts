@@ -1,0 +1,139 @@
+// Reads the job attributes for trays, paper types, bins, finishes, orientation, scaling and the order of copies.
+import type { Ticket } from "../../domain/document.ts";
+import { type Finish, finishByNumber, finishKinds, kindOfFinish } from "../../domain/finishes.ts";
+import type { OptionValues } from "../../domain/option-choices.ts";
+import { orientations, plainPaper } from "../../domain/print-options.ts";
+import { collectionsOf, find, numberOf, plainText, textOf } from "../protocol/build.ts";
+import { collationKeywords, noFinishing, noOrientation, orientationNumber } from "../protocol/finishings.ts";
+import { mediaBySize } from "../protocol/media.ts";
+import { type Attribute, tags, type Value } from "../protocol/message.ts";
+import type { QueueOffer } from "./queue-offer.ts";
+
+/** What an attribute changes. `rest`: the values of it that cannot be had, where others can. */
+export interface OptionChange {
+  readonly ticket?: Partial<Ticket>;
+  readonly options?: OptionValues;
+  readonly rest?: readonly Value[];
+}
+
+/** undefined: nothing of this attribute can be had. */
+type OptionReader = (attribute: Attribute, offer: QueueOffer) => OptionChange | undefined;
+
+const singleText = ({ values: [value, ...more] }: Attribute): string | undefined =>
+  value && more.length === 0 ? plainText(value) : undefined;
+
+/** Reads an attribute whose keyword is the option's value. */
+const readKeyword =
+  (option: "outputBin" | "scaling"): OptionReader =>
+  (attribute, { options }) => {
+    const value = ["auto", ...options[`${option}s`]].find((each) => each === singleText(attribute));
+    return value === undefined ? undefined : { options: { [option]: value } };
+  };
+
+const readOrientation: OptionReader = ({ values: [value, ...more] }, { options }) => {
+  if (value?.tag !== tags.enum || more.length > 0) return undefined;
+  const orientation = orientations.find((each) => orientationNumber(each) === value.value);
+  if (orientation && options.orientations.includes(orientation)) return { options: { orientation } };
+  // Every printer prints upright without being told.
+  return orientation === "portrait" || value.value === noOrientation ? { options: { orientation: "auto" } } : undefined;
+};
+
+const readCollation: OptionReader = (attribute, { options }) => {
+  const handling = singleText(attribute);
+  if (handling === collationKeywords.uncollated) return options.uncollated ? { options: { collation: "uncollated" } } : undefined;
+  return handling === collationKeywords.collated || handling === "single-document" ? { options: { collation: "collated" } } : undefined;
+};
+
+/** A requested finish: its keyword, and whether the value says more than the keyword does. */
+interface RequestedFinish {
+  readonly name: string | undefined;
+  readonly hasDetails?: boolean;
+}
+
+/**
+ * Reads `finishings` or `finishings-col`. A staple or holes at a place that no printer has go where the printer puts them, and the client is
+ * told so, as it is about a second finish of one kind.
+ */
+const readFinishes =
+  (parse: (value: Value) => RequestedFinish): OptionReader =>
+  ({ values }, { options: { finishes: offered } }) => {
+    const chosen = new Map<string, Finish>();
+    const rest: Value[] = [];
+    for (const value of values) {
+      const { name, hasDetails = false } = parse(value);
+      if (name === "none") continue;
+      const finish = offered.find((each) => each === name) ?? offered.find((each) => isPlaceOf(each, name));
+      if (finish && !chosen.has(kindOfFinish(finish))) chosen.set(kindOfFinish(finish), finish);
+      if (!finish || chosen.get(kindOfFinish(finish)) !== name || hasDetails) rest.push(value);
+    }
+    if (chosen.size === 0 && rest.length > 0) return undefined;
+    const options = Object.fromEntries(finishKinds.map((kind) => [kind, chosen.get(kind) ?? "none"]));
+    return { options, ...(rest.length === 0 ? {} : { rest }) };
+  };
+
+const isPlaceOf = (bare: Finish, name = ""): boolean =>
+  (bare === "staple" && /^(?:staple|edge-stitch)-/.test(name)) || (bare === "punch" && name.startsWith("punch-"));
+
+function parseFinishingNumber({ tag, value }: Value): RequestedFinish {
+  if (tag !== tags.enum) return { name: undefined };
+  return { name: value === noFinishing ? "none" : finishByNumber(value as number) };
+}
+
+function parseFinishingCol({ tag, value }: Value): RequestedFinish {
+  const members = tag === tags.begCollection ? (value as readonly Attribute[]) : [];
+  return { name: textOf(members, "finishing-template"), hasDetails: members.length > 1 };
+}
+
+/** The size is read apart, and the margins are the client's own business. */
+const isAlwaysAccepted = (member: string): boolean => /^media-(?:size|size-name|(?:bottom|left|right|top)-margin)$/.test(member);
+
+const readMediaCol: OptionReader = (attribute, offer) => {
+  // Android writes one collection for the tray and another for the paper in it.
+  const members = collectionsOf([attribute], attribute.name).flat();
+  if (members.length === 0) return undefined;
+  const tray = ["auto", ...offer.options.trays].find((each) => each === textOf(members, "media-source"));
+  const paperType = ["auto", plainPaper, ...offer.options.paperTypes].find((each) => each === textOf(members, "media-type"));
+  const media = readSize(members, offer);
+  if (media === "unavailable" && tray === undefined && paperType === undefined) return undefined;
+  const rest = members.filter(({ name }) => {
+    if (name === "media-source") return tray === undefined;
+    if (name === "media-type") return paperType === undefined;
+    return name.startsWith("media-size") && media === "unavailable" ? true : !isAlwaysAccepted(name);
+  });
+  return {
+    ...(media === undefined || media === "unavailable" ? {} : { ticket: { media } }),
+    options: paperOptions(tray, paperType, offer.defaults),
+    ...(rest.length === 0 ? {} : { rest: [{ tag: tags.begCollection, value: rest }] }),
+  };
+};
+
+/** A queue's default tray and paper type belong together: a client that changes one and omits the other gets neither default. */
+function paperOptions(tray: string | undefined, paperType: string | undefined, defaults: Ticket): OptionValues {
+  if (tray !== undefined && paperType !== undefined) return { tray, paperType };
+  if (tray !== undefined) return defaults.paperType && tray !== (defaults.tray ?? "auto") ? { tray, paperType: "auto" } : { tray };
+  if (paperType === undefined) return {};
+  return defaults.tray && paperType !== (defaults.paperType ?? plainPaper) ? { tray: "auto", paperType } : { paperType };
+}
+
+/** Returns the PWG name of the requested size; undefined when none is requested. */
+function readSize(members: readonly Attribute[], offer: QueueOffer): string | "unavailable" | undefined {
+  const [dimensions] = collectionsOf(members, "media-size");
+  // Android has it among the dimensions, in their place.
+  const name = textOf(members, "media-size-name") ?? textOf(dimensions, "media-size-name");
+  if (name !== undefined) return offer.media.find((each) => each.name === name)?.name ?? "unavailable";
+  if (find(members, "media-size") === undefined) return undefined;
+  const x = numberOf(dimensions, "x-dimension");
+  const y = numberOf(dimensions, "y-dimension");
+  return (x === undefined || y === undefined ? undefined : mediaBySize(offer.media, x, y))?.name ?? "unavailable";
+}
+
+/** Readers by attribute name. */
+export const optionReaders: ReadonlyMap<string, OptionReader> = new Map([
+  ["media-col", readMediaCol],
+  ["finishings", readFinishes(parseFinishingNumber)],
+  ["finishings-col", readFinishes(parseFinishingCol)],
+  ["multiple-document-handling", readCollation],
+  ["orientation-requested", readOrientation],
+  ["output-bin", readKeyword("outputBin")],
+  ["print-scaling", readKeyword("scaling")],
+]);

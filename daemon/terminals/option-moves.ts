@@ -1,0 +1,64 @@
+// Moves of a user who chooses a document's paper and finishing: a list of options, and for each a list of its values. PURE.
+import { type OptionChoice, optionChoices, type OptionName, unsetValue, withOptionValues } from "../domain/option-choices.ts";
+import { listed } from "./list-keys.ts";
+import { follow } from "./refresh-moves.ts";
+import type { ChoiceEntry } from "./screen.ts";
+import type { StateNamed } from "./states.ts";
+import type { TransitionTable } from "./transition.ts";
+import { type Row, rowOf, withTicket } from "./visit.ts";
+
+/** Entries that fit on the smallest screen. */
+const entriesOnPage = 4;
+
+export const optionMoves: TransitionTable<"choices"> = {
+  choices: {
+    ...follow<StateNamed<"choices">>(),
+    key: (turn, state, { key }) => {
+      const { visit, job, option } = state;
+      const row = rowOf(visit, job);
+      if (!row) return listed(visit);
+      const { entries, page, pages } = choicesPage(row, state);
+      const overview = { name: "choices", visit, job, page: option === undefined ? 1 : pageOfOption(row, option) } as const;
+      if (key === "back" && option !== undefined) return overview;
+      if (key === "back" || key === "enter") return { name: "job", visit, job };
+      if (key === "0") return { ...state, page: (page % pages) + 1 };
+      const entry = entries[Number(key) - 1];
+      if (entry === undefined) return state;
+      if (option === undefined) return { ...state, option: entry.option, page: 1 };
+      return { ...overview, visit: turn.price(withTicket(visit, job, withOptionValues(row.ticket, { [option]: entry.value }))) };
+    },
+  },
+};
+
+/** Lists the options of a row at this terminal's printers. A bare staple or punch has a key of its own. */
+export const choicesHere = ({ ticket, offers }: Row): readonly OptionChoice[] =>
+  optionChoices(
+    ticket,
+    offers.flatMap(({ options }) => options ?? []),
+  ).filter(({ name, values }) => !((name === "staple" || name === "punch") && values.every((value) => value === "none" || value === name)));
+
+/** Lists the options of a row that are set. */
+export const chosenOptions = (row: Row): readonly ChoiceEntry[] =>
+  choicesHere(row).flatMap(({ name, value }) => (value === unsetValue(name) ? [] : [{ option: name, value }]));
+
+const pageOfOption = (row: Row, option: OptionName): number =>
+  Math.floor(
+    Math.max(
+      0,
+      choicesHere(row).findIndex(({ name }) => name === option),
+    ) / entriesOnPage,
+  ) + 1;
+
+/** Returns one page of the options, or of the values of `option`. The lists may have shrunk since the page was turned. */
+export function choicesPage(
+  row: Row,
+  { option, page: wanted }: Pick<StateNamed<"choices">, "option" | "page">,
+): { readonly entries: readonly ChoiceEntry[]; readonly page: number; readonly pages: number } {
+  const all = choicesHere(row).flatMap(({ name, value, values }): readonly ChoiceEntry[] => {
+    if (option === undefined) return [{ option: name, value }];
+    return name === option ? values.map((each) => ({ option, value: each, ...(each === value ? { chosen: true } : {}) })) : [];
+  });
+  const pages = Math.max(1, Math.ceil(all.length / entriesOnPage));
+  const page = Math.min(wanted, pages);
+  return { entries: all.slice((page - 1) * entriesOnPage, page * entriesOnPage), page, pages };
+}

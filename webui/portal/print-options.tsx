@@ -1,0 +1,50 @@
+// Paper and finishing of a waiting job: the trays, paper types, finishes and other options that its printers have.
+import { Button, SimpleGrid } from "@mantine/core";
+import { IconChevronDown, IconChevronUp } from "@tabler/icons-react";
+import { useState } from "react";
+import type { MyJobView } from "../../daemon/api/contract/my-jobs.ts";
+import type { OptionChoiceView } from "../../daemon/api/contract/print-options.ts";
+import { OptionSelect } from "../shared/option-select.tsx";
+import { useWords } from "../shared/words.tsx";
+
+export type OptionValues = Partial<Record<OptionChoiceView["name"], string>>;
+
+const isStapleOrPunch = ({ name }: OptionChoiceView): boolean => name === "staple" || name === "punch";
+
+/** Says whether staples or holes have places to choose from. Otherwise one short list serves for both. */
+export const hasFinishPlaces = (job: MyJobView): boolean =>
+  job.options.some((choice) => isStapleOrPunch(choice) && choice.values.some((value) => value.includes("-")));
+
+interface Props {
+  readonly job: MyJobView;
+  readonly onChange: (values: OptionValues) => void;
+}
+
+/** Folded until it is needed; open where an option is set, so that none is paid for unseen. */
+export function PrintOptions({ job, onChange }: Props) {
+  const { say } = useWords();
+  const choices = job.options.filter((choice) => hasFinishPlaces(job) || !isStapleOrPunch(choice));
+  const [isOpen, setOpen] = useState(choices.some(({ value, values }) => value !== values[0]));
+  if (choices.length === 0) return null;
+  const Chevron = isOpen ? IconChevronUp : IconChevronDown;
+  return (
+    <>
+      <Button
+        variant="default"
+        justify="space-between"
+        rightSection={<Chevron aria-hidden />}
+        aria-expanded={isOpen}
+        onClick={() => setOpen(!isOpen)}
+      >
+        {say("option.title")}
+      </Button>
+      {isOpen && (
+        <SimpleGrid cols={{ base: 1, xs: 2 }} spacing="md">
+          {choices.map((choice) => (
+            <OptionSelect key={choice.name} choice={choice} onChange={(value) => onChange({ [choice.name]: value })} />
+          ))}
+        </SimpleGrid>
+      )}
+    </>
+  );
+}
