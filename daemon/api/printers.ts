@@ -15,6 +15,7 @@ import type { Deps } from "./deps.ts";
 import type { PrinterCondition } from "../printing/printers/printer-monitor.ts";
 import type { Handlers } from "./handler.ts";
 import { printerOptionsView } from "./print-options.ts";
+import { readAccounting } from "./printer-accounting.ts";
 import { unexplained } from "./unexplained.ts";
 
 export const printerHandlers: Handlers<typeof printerRoutes> = {
@@ -48,13 +49,16 @@ export const printerHandlers: Handlers<typeof printerRoutes> = {
     const refused = deps.printers.refuses(body.uri);
     if (refused) return refused;
     const uri = addressFrom(deps.box, body.uri);
-    const { snmp: who, kept, hours, groups: typed, ...rest } = body;
+    const { snmp: who, kept, hours, groups: typed, accounting: coded, ...rest } = body;
     // SNMP knows no privacy without authentication.
     if (who?.encryption && who.password === "") return refuse("bad-input", { field: "snmp.password", detail: "too-short", n: 8 });
     const snmp: SnmpReader | "none" | undefined = who && (who.user === "" ? "none" : readerOf(snmpUser(who), deps.secrets.seal));
     const open = hours === undefined ? {} : { open: { hours, zone: deps.zone } };
     const groups = typed && [...new Set(typed.map((group) => knownPrinterGroup(deps, group) ?? group))];
-    const changed = { ...rest, ...open, ...defined({ groups }), uri, ...hadBefore(deps, uri, kept) };
+    const before = deps.accounting.ask({ name: "printer", printer: params.printer })?.accounting;
+    const accounting = coded && readAccounting(deps.secrets, coded, { uri, before });
+    if (isRefusal(accounting)) return accounting;
+    const changed = { ...rest, ...open, uri, ...hadBefore(deps, uri, kept), ...defined({ groups, accounting }) };
     const set = { name: "set-printer", by, printer: params.printer, ...changed } as const;
     const outcome = await deps.accounting.propose(snmp ? { ...set, snmp } : set);
     if (isRefusal(outcome)) return outcome;
@@ -73,13 +77,15 @@ export const printerHandlers: Handlers<typeof printerRoutes> = {
   },
 
   "DELETE /api/v1/printers/{printer}": async (deps, { params, by }) => {
-    const { uri, snmp, evidence, countsNothing } = deps.accounting.ask({ name: "printer", printer: params.printer }) ?? {};
+    const { uri, snmp, accounting, evidence, countsNothing } = deps.accounting.ask({ name: "printer", printer: params.printer }) ?? {};
     const usedBy = deps.accounting
       .ask({ name: "queues" })
       .filter((queue) => queue.printers.includes(params.printer))
       .map((queue) => queue.name);
     const outcome = await deps.accounting.propose({ name: "remove-printer", by, printer: params.printer, usedBy });
-    return isRefusal(outcome) ? outcome : { ...outcome, kept: deps.secrets.seal(JSON.stringify({ uri, snmp, evidence, countsNothing })) };
+    return isRefusal(outcome)
+      ? outcome
+      : { ...outcome, kept: deps.secrets.seal(JSON.stringify({ uri, snmp, accounting, evidence, countsNothing })) };
   },
 
   "POST /api/v1/printers/{printer}/test-page": (deps, { params, by }) =>
@@ -113,7 +119,7 @@ const unreadable = (language: Language, { name, snmp }: PrinterCondition): strin
  * Restores the measurements of a printer that was removed and comes back to the same address: neither its passwords nor its calibration are
  * needed again.
  */
-function hadBefore({ secrets }: Deps, uri: string, kept = ""): Pick<Printer, "snmp" | "evidence" | "countsNothing"> {
+function hadBefore({ secrets }: Deps, uri: string, kept = ""): Pick<Printer, "snmp" | "accounting" | "evidence" | "countsNothing"> {
   const text = secrets.unseal(kept) ?? "";
   const { uri: at, ...had }: Partial<Printer> = text.startsWith("{") ? JSON.parse(text) : {};
   return at === uri ? had : {};
@@ -135,6 +141,7 @@ function printerView(printer: Printer, conditions: readonly PrinterCondition[]):
     ...(printer.cleared ? { cleared: true as const } : {}),
     ...(printer.groups ? { groups: [...printer.groups] } : {}),
     ...(printer.pinNeeded ? { pinNeeded: true as const } : {}),
+    ...(printer.accounting ? { accounting: { make: printer.accounting.make, ...defined({ payers: printer.accounting.payers }) } } : {}),
     version: printer.version ?? 1,
     ...(capabilities
       ? {

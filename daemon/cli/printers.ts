@@ -1,5 +1,6 @@
 // Commands `printer`.
 import type { PrinterView } from "../api/contract/printing.ts";
+import { type CodeMake, codeMakes } from "../domain/accounting-code.ts";
 import { defined } from "../domain/defined.ts";
 import type { SnmpAuthentication } from "../domain/printing.ts";
 import { type Language, say } from "../words/index.ts";
@@ -12,6 +13,13 @@ import { facts, table } from "./table.ts";
 
 export const printerCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
   cli.command("printer", say(language, "cli.help.printer"), (printer) => printerVerbs(printer, run, language));
+
+interface SecretOptions {
+  readonly "snmp-user": string | undefined;
+  readonly "snmp-authentication": SnmpAuthentication;
+  readonly accounting: CodeMake | "none" | undefined;
+  readonly "payers-codes": boolean | undefined;
+}
 
 const named = (y: Cli) => y.positional("name", { type: "string", demandOption: true });
 
@@ -28,17 +36,20 @@ const printerVerbs = (printer: Cli, run: RunCommand, language: Language): Cli =>
           .option("site", { type: "string", requiresArg: true, describe: say(language, "cli.option.site") })
           .option("groups", { type: "string", requiresArg: true, describe: say(language, "cli.option.printer-groups") })
           .option("pin", { type: "boolean", describe: say(language, "printer.pin-needed.hint") })
+          .option("accounting", { choices: [...codeMakes, "none" as const], describe: say(language, "cli.option.accounting") })
+          .option("payers-codes", { type: "boolean", implies: "accounting", describe: say(language, "printer.accounting.payers") })
           .option("snmp-user", { type: "string", requiresArg: true, describe: say(language, "cli.option.snmp-user") })
           .option("snmp-authentication", {
             choices: ["sha256", "sha1", "md5"] as const,
             default: "sha256" as const,
             describe: say(language, "cli.option.snmp-authentication"),
           }),
-      run(async (context, { name, uri, price, title, site, groups, pin, "snmp-user": user, "snmp-authentication": authentication }) => {
-        const snmp = user === undefined ? {} : { snmp: await snmpReader(context, user, authentication) };
+      run(async (context, args) => {
+        const { name, uri, price, title, site, groups, pin } = args;
+        const secrets = await askSecrets(context, args);
         const added = await context.client.call("PUT /api/v1/printers/{printer}", {
           params: { printer: name },
-          body: { uri, ...defined({ price, title, site, groups: namesIn(groups), pinNeeded: pin }), ...snmp },
+          body: { uri, ...defined({ price, title, site, groups: namesIn(groups), pinNeeded: pin }), ...secrets },
         });
         const model = added.printer.makeModel ?? "";
         return {
@@ -97,10 +108,21 @@ const namesIn = (list: string | undefined): string[] | undefined =>
     .map((name) => name.trim())
     .filter((name) => name !== "");
 
-async function snmpReader(context: Context, user: string, authentication: SnmpAuthentication) {
-  const questions = [say(context.language, "cli.snmp-ask", { user }), say(context.language, "cli.snmp-ask.encryption", { user })];
-  const [password = "", encryption = ""] = user === "" ? [] : await linesOfInput(context, questions);
-  return { user, authentication, password, encryption };
+async function askSecrets(context: Context, options: SecretOptions) {
+  const { language } = context;
+  const { "snmp-user": user, "snmp-authentication": authentication, accounting: make, "payers-codes": payers } = options;
+  const snmpQuestions = user ? [say(language, "cli.snmp-ask", { user }), say(language, "cli.snmp-ask.encryption", { user })] : [];
+  const codeQuestions =
+    make && make !== "none" ? [say(language, "printer.accounting.code"), say(language, "printer.accounting.account")] : [];
+  const questions = [...snmpQuestions, ...codeQuestions];
+  const lines = questions.length === 0 ? [] : await linesOfInput(context, questions);
+  const [password = "", encryption = ""] = lines.slice(0, snmpQuestions.length);
+  const [code, account] = lines.slice(snmpQuestions.length);
+  return defined({
+    snmp: user === undefined ? undefined : { user, authentication, password, encryption },
+    // An empty line keeps the code that the printer has.
+    accounting: make && { make, ...defined({ payers }), ...(code ? { code, account: account ?? "" } : {}) },
+  });
 }
 
 const printersListed = ({ language }: Context, printers: readonly PrinterView[]): string[] =>

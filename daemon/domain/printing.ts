@@ -1,4 +1,5 @@
 // Printers, queues and terminals as the operator set them up.
+import type { PrinterAccounting } from "./accounting-code.ts";
 import { defined } from "./defined.ts";
 import {
   isBooklet,
@@ -134,6 +135,8 @@ export interface Printer {
   readonly groups?: readonly string[];
   /** A card alone releases nothing here: its owner types a PIN or password, too. */
   readonly pinNeeded?: boolean;
+  /** Absent: its jobs need no code. */
+  readonly accounting?: PrinterAccounting;
 }
 
 /** Hours in which a printer may be used, by the clock of its place. */

@@ -125,6 +125,7 @@ export type RefusalCode =
   | "activity-needed" // the person has several, and chose none
   | "pin-needed" // beside the card, at the printer `name`
   | "printer-not-cleared" // `name`, for confidential documents
+  | "copier-code-missing" // `name` prints under its payers' codes, and this one has none
   | "printer-closed" // at this hour; `opens` is when it can be used again
   | "right-missing" // `function` at `name`, which the group `group` does not have
   | "rule-refuses" // `message`, in an administrator's own words

@@ -34,6 +34,7 @@ import { createIntake, type Intake } from "./jobs/intake.ts";
 import { Locks, type LocksParts } from "./jobs/locks.ts";
 import { highestNumber, settleSpool } from "./jobs/leftovers.ts";
 import { PageCounts } from "./printers/page-counts.ts";
+import { refuseWithoutCode, withAccountingCodes } from "./printers/accounting-codes.ts";
 import type { PrinterDevice } from "./printers/drivers/contract.ts";
 import { type Guard, guardOf } from "./printers/drivers/guard.ts";
 import { createSimulatedPrinters, type SimulatedPrinters } from "./printers/drivers/simulated.ts";
@@ -70,6 +71,7 @@ export interface PrintingParts {
   readonly boxKey: Uint8Array;
   readonly verifySecret: Secrets["verifySecret"];
   readonly unseal: Secrets["unseal"];
+  readonly mac: Secrets["mac"];
   /** Boxes with the ledger, where this one has none. */
   readonly voters?: () => readonly string[];
   readonly random: Random;
@@ -139,6 +141,7 @@ export async function startPrinting(parts: PrintingParts): Promise<Printing> {
   const releases = new Releases({
     ...{ accounting, spool, clock, box, deliver, log: log.child("release"), isLeaving: (job: JobId) => deletions.has(job) },
     locked: (job) => locks.of(job) !== undefined,
+    refuses: (job, printer) => refuseWithoutCode({ accounting, secrets: parts }, job, printer),
     ...(documents ? { documents } : {}),
   });
   shutdown.add("releases", () => releases.close());
@@ -228,7 +231,8 @@ async function monitorOf(parts: PrintingParts, more: Pick<PrinterMonitorParts, "
   const trust = await openTrust(join(data, "printer-certificates.json"));
   const { user } = config.snmp;
   const snmp = { access: config.snmp, random, ...(user === "" ? {} : { user: snmpUser(config.snmp) }) };
-  return new PrinterMonitor({ ...more, accounting, clock, random, box, log: log.child("printers"), trust, snmp, unseal });
+  const wrap = (device: PrinterDevice, name: PrinterName) => withAccountingCodes({ accounting, secrets: parts }, device, name);
+  return new PrinterMonitor({ ...more, wrap, accounting, clock, random, box, log: log.child("printers"), trust, snmp, unseal });
 }
 
 type Followable = { follow(changed: () => void): () => void };

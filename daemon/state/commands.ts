@@ -1,4 +1,5 @@
 // Commands: every act that changes the replicated state. A command carries facts and identities, never a decision.
+import type { PrinterAccounting } from "../domain/accounting-code.ts";
 import type { CountedPrint } from "../domain/counted-print.ts";
 import type { Ticket } from "../domain/document.ts";
 import type { BoxRecord, BoxRole, InvitedBox } from "../domain/box.ts";
@@ -330,6 +331,7 @@ export interface CommandTypes
       site?: string;
       groups?: readonly string[];
       pinNeeded?: boolean;
+      accounting?: PrinterAccounting | "none";
     } & PageEvidence &
       SeenVersion,
     { done: true },

@@ -27,6 +27,8 @@ export const invitedFrom = 2;
 
 /** Queues that print without a card may have several printers. Earlier boxes would send every job to the first. */
 export const poolsFrom = 3;
+/** Printers may have an accounting code. Earlier boxes would send jobs without it, which such printers delete. */
+export const accountingCodesFrom = 3;
 
 /** Tickets name trays, paper types, bins and exact finishes; queues have defaults; finishes and paper types have prices. */
 export const printOptionsFrom = 3;

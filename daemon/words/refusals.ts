@@ -227,6 +227,7 @@ export const refusals: Readonly<Record<RefusalCode, RefusalEntry>> = {
   "activity-needed": entry("activity-needed", "client-error-account-info-needed", 409, { reason: "account-info-needed" }),
   "pin-needed": entry("pin-needed", "client-error-not-authorized", 403, { more: { named: ["name"] } }),
   "printer-not-cleared": entry("printer-not-cleared", "client-error-not-authorized", 403, { more: { named: ["name"] } }),
+  "copier-code-missing": entry("copier-code-missing", "client-error-not-authorized", 403, { more: { named: ["name"] } }),
   "printer-closed": entry("printer-closed", "client-error-not-possible", 409, { more: { opens: ["name", "opens"] } }),
   "right-missing": entry("right-missing", "client-error-account-authorization-failed", 403, {
     reason: "account-authorization-failed",

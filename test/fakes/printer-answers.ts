@@ -54,6 +54,8 @@ export interface FakePrinterOptions {
   readonly omits?: readonly string[];
   /** Job attributes it says it leaves aside when a job is created. */
   readonly leavesAside?: readonly string[];
+  /** Deletes every job whose `job-accounting-user-id` is not among these, as a Xerox with accounting does (OpenPrinting/cups, issue 1361). */
+  readonly accountingCodes?: readonly string[];
   /** Told when the first byte of a document is there. */
   readonly firstByte?: () => void;
   /** Supplies, in its own words. */

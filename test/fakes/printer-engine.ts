@@ -33,6 +33,8 @@ export interface FakeJob {
   readonly name: string;
   readonly user: string;
   readonly ticket: FakeTicket;
+  /** Its `job-account-id`. */
+  readonly account?: string | undefined;
   state: JobState;
   reasons: string[];
   bytes: number;

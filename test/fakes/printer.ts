@@ -165,6 +165,7 @@ export async function startFakePrinter(options: FakePrinterOptions = {}): Promis
           name: textOf(operation, "job-name") ?? "",
           user,
           ticket: readTicket(groupOf(message, tags.job)),
+          account: textOf(groupOf(message, tags.job), "job-account-id"),
           state: "pending-held",
           reasons: ["job-incoming"],
           bytes: 0,
@@ -173,7 +174,9 @@ export async function startFakePrinter(options: FakePrinterOptions = {}): Promis
           sheets: 0,
         };
         engine.jobs.set(created.id, created);
-        if (message.code === operations.printJob) take(created, document);
+        const code = textOf(groupOf(message, tags.job), "job-accounting-user-id") ?? "";
+        if (options.accountingCodes?.includes(code) === false) engine.cancel(created);
+        else if (message.code === operations.printJob) take(created, document);
         const aside = (groupOf(message, tags.job)?.attributes ?? []).filter(({ name }) => options.leavesAside?.includes(name));
         if (aside.length === 0) return reply(message, statuses.ok, [jobGroupOf(created, quirks)]);
         return reply(message, statuses.okIgnoredOrSubstituted, [group(tags.unsupported, aside), jobGroupOf(created, quirks)]);

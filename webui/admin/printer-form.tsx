@@ -16,6 +16,7 @@ import { ToldOrConflict } from "./conflict.tsx";
 import { isMute, MutePrinter } from "./mute-printer.tsx";
 import { Advanced } from "./advanced.tsx";
 import { type NameAndTitle, TitledNameInput, TitleInput, titleOf } from "./name-input.tsx";
+import { type AccountingFields, PrinterAccounting } from "./printer-accounting.tsx";
 import { changedUse, HoursAndClearance, currentUse } from "./printer-hours.tsx";
 import { usePermissions } from "./permissions.tsx";
 import { SiteInput, useSite } from "./printer-site.tsx";
@@ -57,6 +58,7 @@ export function PrinterForm({ printer, done, anew }: Props) {
   const [site, setSite] = useSite(printer);
   const [known, setKnown] = useState(printer?.snmp);
   const [snmp, setSnmp] = useState<SnmpFields>();
+  const [accounting, setAccounting] = useState<AccountingFields>();
   const joined = useQueueToJoin();
   const [version, setVersion] = useState(printer?.version ?? 0);
   const { mutate, data, error, isPending } = useAct(
@@ -72,6 +74,7 @@ export function PrinterForm({ printer, done, anew }: Props) {
           ...changedUse(printer, use),
           ...(site === (printer?.site ?? "") ? {} : { site }),
           ...(snmp && isTyped(known, snmp) ? { snmp } : {}),
+          ...(accounting ? { accounting } : {}),
         },
       });
       if (!printer) await joined.join(naming);
@@ -109,6 +112,7 @@ export function PrinterForm({ printer, done, anew }: Props) {
           {!printer && <Price value={price} change={setPrice} />}
           <Comment comment={comment} change={setComment} />
           <HoursAndClearance {...use} change={setUse} />
+          <PrinterAccounting saved={printer?.accounting} fields={accounting} change={setAccounting} />
           <PrinterSnmp known={known} typed={snmp} type={setSnmp} />
         </Advanced>
         <ToldOrConflict

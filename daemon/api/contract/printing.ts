@@ -1,5 +1,6 @@
 // Printers, queues, prices and terminals as the operator sets them up.
 import { z } from "zod";
+import { codeMakes } from "../../domain/accounting-code.ts";
 import { paperStates } from "../../domain/paper-level.ts";
 import { hours } from "./limits.ts";
 import { isOneSite } from "./networks.ts";
@@ -66,6 +67,8 @@ export const printerView = z
     groups: z.array(z.string()).exactOptional(),
     /** A card prints nothing at its terminals without its owner's PIN or password. */
     pinNeeded: z.literal(true).exactOptional(),
+    /** Its jobs carry an accounting code: its own, or with `payers` that of the person who pays. */
+    accounting: z.object({ make: z.enum(codeMakes), payers: z.literal(true).exactOptional() }).exactOptional(),
     version,
     makeModel: z.string().exactOptional(),
     formats: z.array(z.string()).exactOptional(),
@@ -123,6 +126,21 @@ export const printerRoutes = routes({
         .exactOptional()
         .meta({ description: "groups of printers that it is in, to which access rights apply" }),
       pinNeeded: z.boolean().exactOptional().meta({ description: "a card prints nothing here without its owner's PIN or password" }),
+      accounting: z
+        .strictObject({
+          make: z.enum([...codeMakes, "none"]),
+          payers: z.boolean().exactOptional(),
+          code: z.string().trim().max(32).exactOptional(),
+          account: z
+            .string()
+            .trim()
+            .regex(/^[\w .@-]{0,32}$/)
+            .exactOptional(),
+        })
+        .exactOptional()
+        .meta({
+          description: "code that it wants with each job; with `payers`, people's jobs carry their copier code. No answer tells a code",
+        }),
       snmp: z
         .strictObject({
           user: z.string().trim().max(32),

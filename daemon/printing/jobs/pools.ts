@@ -76,7 +76,9 @@ export class Pools {
     const others = offers.filter(({ printer }) => printer !== best.printer);
     const outcome = await this.#releaseAt(request, best.printer);
     if (outcome === undefined) return this.#releaseAtBest(request, others);
-    if (!isRefusal(outcome) || outcome.refused !== "account-limit-reached") return outcome;
+    if (!isRefusal(outcome)) return outcome;
+    if (outcome.refused === "copier-code-missing") return (await this.#releaseAtBest(request, others)) ?? outcome;
+    if (outcome.refused !== "account-limit-reached") return outcome;
     const cheaper = others.filter(({ price }) => price < best.price);
     return (await this.#releaseAtBest(request, cheaper)) ?? outcome;
   }

@@ -69,6 +69,8 @@ export interface ReleaseDeps {
   readonly deliver: Deliver;
   /** Says whether a secret is needed here before the job may be printed. */
   readonly locked?: (job: Job) => boolean;
+  /** Refuses a release for a reason that the state cannot see. */
+  readonly refuses?: (job: Job, printer: PrinterName) => Refusal | undefined;
   /** Says whether the job is about to be deleted. */
   readonly isLeaving?: (job: JobId) => boolean;
   /** Absent: this box works alone. */
@@ -176,12 +178,14 @@ export class Releases {
   }
 
   async #reserve({ opened, ...request }: ReleaseRequest | OnceRequest): Promise<ReservationAnswer | Refusal> {
-    const { accounting, box, locked, isLeaving } = this.#deps;
+    const { accounting, box, locked, isLeaving, refuses } = this.#deps;
     const job = accounting.ask({ name: "job", id: request.job });
     if (job && isHeld(job) && isLeaving?.(job.id)) return refuse("job-not-found");
     if (job?.pin !== undefined && isHeld(job) && !opened && locked?.(job))
       return refuse("job-password-wait", request.by.kind === "operator" ? { number: job.number } : undefined);
-    const reserved = await accounting.propose({ name: "reserve", settler: box, engines: accounting.ask({ name: "engines" }), ...request });
+    const unfit = job && isHeld(job) ? refuses?.(job, request.printer) : undefined;
+    const reserved =
+      unfit ?? (await accounting.propose({ name: "reserve", settler: box, engines: accounting.ask({ name: "engines" }), ...request }));
     if (isRefusal(reserved)) await this.refused(request, reserved);
     return reserved;
   }

@@ -41,6 +41,8 @@ export interface PrinterMonitorParts extends DeviceDeps {
   readonly pages?: Pick<PageCounts, "note">;
   /** Opens what a printer's record keeps of its SNMP user. */
   readonly unseal?: Secrets["unseal"];
+  /** Wraps each printer's driver. */
+  readonly wrap?: (device: PrinterDevice, name: PrinterName) => PrinterDevice;
 }
 
 /** Time limit while a person waits at a screen or a shell. */
@@ -80,8 +82,9 @@ export class PrinterMonitor {
     const known = this.#devices.get(name);
     const snmp = this.#parts.accounting.ask({ name: "printer", printer: name })?.snmp;
     if (known?.uri === uri && known.snmp?.keys === snmp?.keys && known.snmp?.user === snmp?.user) return known.device;
-    const device = openPrinter(uri, this.#depsFor(snmp));
-    if (isRefusal(device)) throw new Fault("printer-failed", `no driver takes the address of ${name}`, { retry: "never" });
+    const driver = openPrinter(uri, this.#depsFor(snmp));
+    if (isRefusal(driver)) throw new Fault("printer-failed", `no driver takes the address of ${name}`, { retry: "never" });
+    const device = this.#parts.wrap?.(driver, name) ?? driver;
     this.#devices.set(name, { uri, snmp, device });
     return device;
   }

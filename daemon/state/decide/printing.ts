@@ -10,7 +10,7 @@ import type { Capabilities, Printer, Queue, Terminal } from "../../domain/printi
 import { mostProfiles, type ReaderProfiles } from "../../domain/reader-profile.ts";
 import type { Command } from "../commands.ts";
 import { keys } from "../keys.ts";
-import { levelOf, poolsFrom, printOptionsFrom, profiledFrom } from "../levels.ts";
+import { accountingCodesFrom, levelOf, poolsFrom, printOptionsFrom, profiledFrom } from "../levels.ts";
 import type { View } from "../view.ts";
 import { endAlerts } from "./alerts.ts";
 import { checkQueueDefaults } from "./print-options.ts";
@@ -46,24 +46,34 @@ export function setPrinter(command: Command<"set-printer">, view: View): Printin
     levelOf(view.get(keys.meta)) < profiledFrom
   )
     return refuse("upgrade-under-way");
+  if (typeof command.accounting === "object" && levelOf(view.get(keys.meta)) < accountingCodesFrom) return refuse("upgrade-under-way");
   const before = view.get(keys.printer(command.printer));
   if (isStale(command, before)) return stale(command, "printer", command.printer);
   const price = command.price ?? before?.price ?? defaultPrice;
   if (price !== defaultPrice && !view.get(keys.price(price))) return unknown("price", price);
   // Another address is another device: what the old one could do, and how it counted, says nothing of it.
-  const { snmp: reader, capabilities, evidence: _1, countsNothing: _2, open: openBefore, ...known }: Partial<Printer> = before ?? {};
+  const {
+    snmp: reader,
+    capabilities,
+    evidence: _1,
+    countsNothing: _2,
+    open: openBefore,
+    accounting: coded,
+    ...known
+  }: Partial<Printer> = before ?? {};
   for (const field of ownFields) delete (known as Partial<Record<OwnField, unknown>>)[field];
   const isThere = before?.uri === command.uri;
   const measured = { ...(isThere && capabilities ? { capabilities } : {}), ...countedBy(isThere ? before : command) };
   const own = ownSettings(command, before);
   const snmp = command.snmp ?? reader ?? "none";
+  const accounting = command.accounting === "none" ? undefined : (command.accounting ?? coded);
   const hours = command.open ?? openBefore;
   const open = hours?.hours.length === 0 ? undefined : hours;
   // A printer that is asked again what it can do is still the same printer.
   const isSame =
     before?.uri === command.uri &&
     before.price === price &&
-    JSON.stringify([openBefore, ownSettings(before)]) === JSON.stringify([open, own]) &&
+    JSON.stringify([openBefore, coded, ownSettings(before)]) === JSON.stringify([open, accounting, own]) &&
     snmp === (reader ?? "none");
   view.put(keys.printer(command.printer), {
     ...known,
@@ -74,7 +84,7 @@ export function setPrinter(command: Command<"set-printer">, view: View): Printin
     version: isSame ? (before?.version ?? 1) : nextVersion(before),
     ...own,
     ...(snmp === "none" ? {} : { snmp }),
-    ...defined({ open }),
+    ...defined({ open, accounting }),
   });
   return changed(view, command, "printer set", command.printer, command.uri);
 }

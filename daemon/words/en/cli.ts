@@ -52,6 +52,7 @@ export const cli = {
   "cli.option.uri": "ipp://…, ipps://…, socket://…, lpd://…, usb:/… or folder:/…",
   "cli.option.snmp-user": "SNMP version 3 user. Asks for the passwords. Empty: the box's setting",
   "cli.option.snmp-authentication": "That user's authentication method",
+  "cli.option.accounting": "Make of a printer that wants a code with each job. Asks for the code",
   "cli.option.price": "The price profile",
   "cli.option.printer": "The printer",
   "cli.option.queue-printers": "The printer; several, with commas, make a pool",

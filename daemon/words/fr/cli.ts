@@ -54,6 +54,7 @@ export const cli: Translation<typeof source> = {
   "cli.option.uri": "ipp://…, ipps://…, socket://…, lpd://…, usb:/… ou folder:/…",
   "cli.option.snmp-user": "Utilisateur SNMP version 3. Ses mots de passe sont demandés. Vide : réglage du boîtier",
   "cli.option.snmp-authentication": "Méthode d'authentification de cet utilisateur",
+  "cli.option.accounting": "Marque d'une imprimante qui exige un code à chaque impression. Le code est demandé",
   "cli.option.price": "Le profil de prix",
   "cli.option.printer": "L'imprimante",
   "cli.option.queue-printers": "L'imprimante ; plusieurs, avec des virgules, font un groupe",

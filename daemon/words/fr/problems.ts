@@ -140,6 +140,8 @@ export const problems: Translation<typeof source> = {
   "refused.queue-paused.named": "La file {name} est en pause. Réessayez plus tard.",
   "refused.pool-stopped": "Aucune imprimante n'est prête. Le document attend.",
   "refused.pool-stopped.named": "Aucune imprimante de {name} n'est prête. Le document attend.",
+  "refused.copier-code-missing": "Cette imprimante exige un code de copieur, et vous n'en avez pas. Voyez un administrateur.",
+  "refused.copier-code-missing.named": "{name} exige un code de copieur, et vous n'en avez pas. Voyez un administrateur.",
   "refused.printer-unreachable": "L'imprimante ne répond pas. Vérifiez qu'elle est allumée, ou choisissez-en une autre.",
   "refused.settings-changed": "Quelqu'un vient de modifier ces réglages. Vérifiez-les, puis enregistrez de nouveau.",
   "refused.settings-changed.setting": "Quelqu'un vient de modifier « {setting} ». Vérifiez, puis enregistrez de nouveau.",
@@ -195,6 +197,8 @@ export const problems: Translation<typeof source> = {
   "detail.no-path": "rien ne peut suivre le nom et le port",
   "detail.queue": "il manque le nom de la file, comme dans lpd://192.168.1.20/print",
   "detail.usb": "il manque l'imprimante du câble, comme dans usb:/dev/usb/lp0",
+  "detail.accounting-code": "8 chiffres au plus pour Ricoh, Kyocera et Sharp ; sinon 32 lettres ou chiffres au plus",
+  "detail.code-needs-ipp": "les autres marques ne reçoivent leur code que par IPP",
   "detail.needs-driver":
     "elle a besoin du pilote de son fabricant. Ajoutez-la à CUPS, puis donnez son adresse : ipp://localhost/printers/nom",
   "detail.query": "rien ne peut suivre un ?",

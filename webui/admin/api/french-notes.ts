@@ -86,6 +86,9 @@ export const frenchNotes: Readonly<Record<string, string>> = {
   "the number of leavers that an administrator has seen and says yes to": "le nombre de départs qu'un administrateur a vu et accepte",
   "times at which it prints; empty: always": "heures auxquelles elle imprime ; vide : toujours",
   "it prints confidential documents": "elle imprime les documents confidentiels",
+  "code that it wants with each job; with `payers`, people's jobs carry their copier code. No answer tells a code":
+    "code qu'elle exige avec chaque impression ; avec `payers`, celles des personnes portent leur code de copieur. Aucune réponse ne donne un code",
+  "several make a direct or tracked queue a pool": "plusieurs font d'une file directe ou suivie un groupe d'imprimantes",
   "a card prints nothing here without its owner's PIN or password":
     "une carte n'y imprime rien sans le PIN ou le mot de passe de son propriétaire",
   "`host:port` of a reader on the network": "`hôte:port` d'un lecteur sur le réseau",

@@ -1,4 +1,5 @@
 // Interface of a printer's driver, whatever the protocol. A driver reports what the device said; it decides nothing about money.
+import type { AccountingCode } from "../../../domain/accounting-code.ts";
 import type { Ticket } from "../../../domain/document.ts";
 import type { Evidence, ExpectedPages } from "../../../domain/evidence.ts";
 import type { ReservationId } from "../../../domain/ids.ts";
@@ -34,6 +35,8 @@ export interface PrintOrder {
   /** Format as the printer spells it. */
   readonly format: string;
   readonly ticket: Ticket;
+  /** Absent: the printer asks for none. */
+  readonly accountingCode?: AccountingCode;
   readonly bytes: number;
   readonly expected: ExpectedPages;
   readonly document: () => AsyncIterable<Uint8Array>;

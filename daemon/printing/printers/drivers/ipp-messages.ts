@@ -26,6 +26,7 @@ import {
 } from "../../../ipp/protocol/build.ts";
 import { jobStates, operations, printerStates } from "../../../ipp/protocol/codes.ts";
 import { type Attribute, type Group, type Message, type Resolution, tags } from "../../../ipp/protocol/message.ts";
+import { ippCodeAttributes } from "./accounting-code.ts";
 import type { PrinterStatus, PrintOrder } from "./contract.ts";
 import { optionAttributes, readLoadedTrays, readOptions } from "./ipp-options.ts";
 import { readPaperLevels, readSupplies, supplyWords } from "./ipp-supplies.ts";
@@ -121,14 +122,19 @@ export const askStatus = (asker: Requester): Message =>
 const jobName = (order: PrintOrder): Attribute =>
   nameValue("job-name", cut(`${tokenOf(order.reference)} ${printable(order.title)}`, longestName));
 
+const jobTemplate = (order: PrintOrder, announced: AnnouncedCapabilities): readonly Attribute[] => [
+  ...ticketAttributes(order.ticket, announced),
+  ...ippCodeAttributes(order.accountingCode),
+];
+
 /** Builds the Create-Job request, with the job's name and its ticket. */
 export const createJob = (asker: Requester, order: PrintOrder, announced: AnnouncedCapabilities): Message =>
-  request(operations.createJob, asker, { operation: [jobName(order)], template: ticketAttributes(order.ticket, announced) });
+  request(operations.createJob, asker, { operation: [jobName(order)], template: jobTemplate(order, announced) });
 /** Builds the Print-Job request, with the job's name, its format and its ticket. */
 export const printJob = (asker: Requester, order: PrintOrder, announced: AnnouncedCapabilities): Message =>
   request(operations.printJob, asker, {
     operation: [jobName(order), mime("document-format", order.format)],
-    template: ticketAttributes(order.ticket, announced),
+    template: jobTemplate(order, announced),
   });
 /** Builds the Send-Document request for a job's one and last document. */
 export const sendDocument = (asker: Requester, job: number, order: PrintOrder): Message =>

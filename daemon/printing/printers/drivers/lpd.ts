@@ -22,7 +22,7 @@ import {
 import type { PjlAbilities } from "./pjl-abilities.ts";
 import { withoutCommands } from "../../documents/driver-files/bare-document.ts";
 import { evidenceOf } from "./pjl-evidence.ts";
-import { closeJob, openJob } from "./pjl.ts";
+import { closeJob, openCodedJob, openJob } from "./pjl.ts";
 import { RawJob } from "./raw-job.ts";
 import { everything, RawLine, type PjlAnswers } from "./raw-line.ts";
 import { handleOf, recall } from "./raw-recall.ts";
@@ -111,7 +111,8 @@ async function print(server: Server, order: PrintOrder, following: JobWatcher): 
     await call.say(receiveJob(server.queue));
     await call.yes();
     await following.started(handleOf(job.heard.before));
-    const around = pjl ? { before: openJob({ ...order, token }, pjl), after: (longer = 0) => closeJob(token, longer) } : bare;
+    const before = pjl ? openJob({ ...order, token }, pjl) : openCodedJob(token, order.accountingCode);
+    const around = before === undefined ? bare : { before, after: (longer = 0) => closeJob(token, longer) };
     const copies = pjl ? 1 : order.ticket.copies;
     const number = String(Number.parseInt(token.slice(1, 9), 16) % 1_000).padStart(3, "0");
     const fault = await transfer(call, job, order, { ...order, number, copies }, around, { ...following, clock });

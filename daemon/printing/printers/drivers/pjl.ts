@@ -1,6 +1,8 @@
 // Writes commands in the Printer Job Language (HP, "Printer Job Language Technical Reference Manual"). Pure.
 // Names given by users are put between quotes, so a quote or a line end in one would start a command.
+import type { AccountingCode } from "../../../domain/accounting-code.ts";
 import type { Ticket } from "../../../domain/document.ts";
+import { pjlCodeCommands } from "./accounting-code.ts";
 import type { PjlAbilities } from "./pjl-abilities.ts";
 import { optionCommands } from "./pjl-options.ts";
 import { paperOf } from "./pjl-paper.ts";
@@ -46,10 +48,11 @@ export interface PjlJob {
   readonly user: string;
   readonly ticket: Ticket;
   readonly format: string;
+  readonly accountingCode?: AccountingCode;
 }
 
 /** Commands before the document. They set everything that was priced, which would otherwise come from the printer's own defaults. */
-export function openJob({ token, title, user, ticket, format }: PjlJob, able: PjlAbilities): string {
+export function openJob({ token, title, user, ticket, format, accountingCode }: PjlJob, able: PjlAbilities): string {
   const { capabilities, languages, binding, options } = able;
   const language = languages.get(format);
   const paper = ticket.media === undefined ? undefined : paperOf(ticket.media);
@@ -58,6 +61,7 @@ export function openJob({ token, title, user, ticket, format }: PjlJob, able: Pj
     ...listening,
     `JOB NAME=${quoted(`${token} ${title}`)}`,
     `SET USERNAME=${quoted(user)}`,
+    ...pjlCodeCommands(accountingCode),
     ...copyCommands(ticket, able),
     capabilities.duplex && `SET DUPLEX=${twoSided ? "ON" : "OFF"}`,
     capabilities.duplex && twoSided && binding && `SET BINDING=${ticket.sides === "two-sided-short-edge" ? "SHORTEDGE" : "LONGEDGE"}`,
@@ -80,3 +84,9 @@ function copyCommands({ copies, uncollated }: Ticket, { quantity, capabilities }
  * The commands that end a job, after its document or in place of the rest of one that is given up. `longer` pads them by so many spaces.
  */
 export const closeJob = (token: string, longer = 0): string => `${commands(`EOJ ${" ".repeat(longer)}NAME=${quoted(token)}`)}${uel}`;
+
+/** Commands before a document for a printer that answers no PJL, and still needs its accounting code. undefined: it needs none. */
+export function openCodedJob(token: string, accountingCode: AccountingCode | undefined): string | undefined {
+  const code = pjlCodeCommands(accountingCode);
+  return code.length === 0 ? undefined : commands(`JOB NAME=${quoted(token)}`, ...code);
+}

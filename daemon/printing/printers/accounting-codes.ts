@@ -1,0 +1,99 @@
+// Gives every print its printer's accounting code: the payer's where the printer wants that, else the printer's own, which also serves for
+// test pages, calibration and cover sheets.
+import type { Accounting } from "../../accounting.ts";
+import { copierCodeOf } from "../../copiers/codes/people.ts";
+import type { AccountingCode, CodeSecret, PrinterAccounting } from "../../domain/accounting-code.ts";
+import { ownerOf, type PrinterName, type ReservationId } from "../../domain/ids.ts";
+import type { Job } from "../../domain/job.ts";
+import { type Capabilities, displayName } from "../../domain/printing.ts";
+import { type Refusal, refuse } from "../../domain/refusal.ts";
+import type { Secrets } from "../../people/secrets.ts";
+import { Fault } from "../../runtime/faults.ts";
+import { postScriptCodeLine } from "./drivers/accounting-code.ts";
+import type { PrinterDevice, PrintOrder } from "./drivers/contract.ts";
+
+export interface AccountingCodeDeps {
+  readonly accounting: Pick<Accounting, "ask" | "propose">;
+  readonly secrets: Pick<Secrets, "mac" | "unseal">;
+}
+
+const postScript = "application/postscript";
+
+/** The printer's own code; undefined where the site's key does not open it. */
+export function unsealCode({ unseal }: Pick<Secrets, "unseal">, { sealed }: PrinterAccounting): CodeSecret | undefined {
+  const text = unseal(sealed);
+  return text === undefined ? undefined : (JSON.parse(text) as CodeSecret);
+}
+
+/** Refuses a job whose payer has no copier code, at a printer that would delete it for that. A tracked queue holds nothing back. */
+export function refuseWithoutCode(deps: AccountingCodeDeps, job: Job, name: PrinterName): Refusal | undefined {
+  const printer = deps.accounting.ask({ name: "printer", printer: name });
+  const { user, visit } = job.sender;
+  if (!printer?.accounting?.payers || user === undefined || visit || job.order !== undefined) return undefined;
+  if (deps.accounting.ask({ name: "queue", queue: job.queue })?.mode === "tracked" || copierCodeOf(deps, user)) return undefined;
+  return refuse("copier-code-missing", { name: displayName(printer) });
+}
+
+/** The code for one print; undefined: its printer asks for none. Throws Fault printer-failed where the code cannot be read. */
+function codeFor(deps: AccountingCodeDeps, name: PrinterName, reference: ReservationId): AccountingCode | undefined {
+  const { accounting, secrets } = deps;
+  const setting = accounting.ask({ name: "printer", printer: name })?.accounting;
+  if (!setting) return undefined;
+  const { make } = setting;
+  const own = unsealCode(secrets, setting);
+  if (!own) throw new Fault("printer-failed", "the accounting code cannot be unsealed", { retry: "never", trouble: "printer-cannot" });
+  const [hold] = (setting.payers && accounting.ask({ name: "reservation", id: reference })?.holds) || [];
+  const payer = hold && accounting.ask({ name: "user", id: ownerOf(hold.account) });
+  const code = payer && copierCodeOf(deps, payer.id)?.code;
+  if (!payer || code === undefined) return { make, ...own };
+  // The list for a Konica Minolta names each account by its login.
+  return { make, ...own, code, ...(make === "konica-minolta" ? { account: payer.login } : {}) };
+}
+
+/** The device, with a code on each of its prints for as long as the printer has one. */
+export function withAccountingCodes(deps: AccountingCodeDeps, device: PrinterDevice, name: PrinterName): PrinterDevice {
+  const printer = () => deps.accounting.ask({ name: "printer", printer: name });
+  return {
+    status: (signal) => device.status(signal),
+    recall: (...args) => device.recall(...args),
+    async capabilities(signal) {
+      const capabilities = await device.capabilities(signal);
+      return printer()?.accounting?.make === "kyocera" ? preferPostScript(capabilities) : capabilities;
+    },
+    async print(order, watcher) {
+      const accountingCode = codeFor(deps, name, order.reference);
+      if (!accountingCode) return device.print(order, watcher);
+      const line = postScriptCodeLine(accountingCode);
+      if (line === undefined) return device.print({ ...order, accountingCode }, watcher);
+      if (order.format === postScript) return device.print({ ...withPostScriptLine(order, line), accountingCode }, watcher);
+      if (/^ipps?:/.test(printer()?.uri ?? "")) return device.print({ ...order, accountingCode }, watcher);
+      throw new Fault("printer-failed", "only PostScript carries this printer's code", { retry: "never", trouble: "printer-cannot" });
+    },
+  };
+}
+
+/** Kyocera reads its code in PostScript, so the box makes that of every document. */
+const preferPostScript = (capabilities: Capabilities): Capabilities =>
+  capabilities.formats.includes(postScript) ? { ...capabilities, formats: [postScript] } : capabilities;
+
+/** Inserts a line after the program's first one, which begins with `%!`. */
+function withPostScriptLine(order: PrintOrder, line: string): PrintOrder {
+  const inserted = Buffer.from(line, "latin1");
+  async function* document(): AsyncGenerator<Uint8Array> {
+    let state: "before" | "in first line" | "done" = "before";
+    let previous = 0;
+    for await (const chunk of order.document()) {
+      let at = 0;
+      for (; state !== "done" && at < chunk.length; at++) {
+        const byte = chunk[at] ?? 0;
+        if (state === "before" && previous === 0x25 && byte === 0x21) state = "in first line";
+        else if (state === "in first line" && (byte === 0x0a || byte === 0x0d)) state = "done";
+        previous = byte;
+      }
+      yield state === "done" && at > 0 ? Buffer.concat([chunk.subarray(0, at), inserted, chunk.subarray(at)]) : chunk;
+    }
+    // The announced length counts the line.
+    if (state !== "done") yield inserted;
+  }
+  return { ...order, bytes: order.bytes + inserted.length, document };
+}
