@@ -1,9 +1,10 @@
 // Finds pages that a printer counted and no job explains: copied at its glass, sent past the box, printed from a stick.
+import { maxCounterLagMs } from "../domain/life-count.ts";
 import { type Money, money } from "../domain/money.ts";
 import { pricesAt } from "../domain/price.ts";
 import { deviceOf, type Printer } from "../domain/printing.ts";
+import { unexplainedByDay } from "../domain/unexplained-pages.ts";
 import { lastDays } from "./days.ts";
-import type { CountedPages } from "../printing/printers/page-counts.ts";
 import type { Deps } from "./deps.ts";
 
 export interface UnexplainedDay {
@@ -21,16 +22,28 @@ export async function unexplained(deps: Deps, printer: Printer): Promise<readonl
   const device = deviceOf(printer);
   const counted = deps.printers.counted(device);
   if (counted === undefined) return undefined;
-  const names = deps.accounting.ask({ name: "printers" }).flatMap((one) => (deviceOf(one) === device ? [one.name] : []));
+  const [first] = counted.stretches;
+  if (first === undefined) return [];
+  const papers = await deps.books.printed(namesAt(deps, device), first.since - maxCounterLagMs);
+  const days = lastDays(deps.clock.now(), shownDays, deps.zone);
+  const found = unexplainedByDay(counted, papers, { days: days.map(({ from }) => from), box: deps.box });
   const profile = deps.accounting.ask({ name: "price", price: printer.price });
-  const days: UnexplainedDay[] = [];
-  for (const { day, from, to } of lastDays(deps.clock.now(), shownDays, deps.zone).toReversed()) {
-    const found = await beyondJobs(deps, names, counted, { from, to });
-    const { mono = 0, color = 0 } = profile ? pricesAt(profile, from) : {};
-    if (found.pages > 0) days.push({ day, pages: found.pages, amount: money((found.pages - found.color) * mono + found.color * color) });
-  }
-  return days;
+  return days
+    .flatMap(({ day, from }, i) => {
+      const { pages = 0, color: inColor = 0 } = found[i] ?? {};
+      const { mono = 0, color = 0 } = profile ? pricesAt(profile, from) : {};
+      return pages > 0 ? { day, pages, amount: money((pages - inColor) * mono + inColor * color) } : [];
+    })
+    .toReversed();
 }
+
+/** Names under which the ledger has a machine's pages: a copier that is tied to no printer has its own. */
+const namesAt = ({ accounting }: Deps, device: string): string[] => [
+  ...accounting.ask({ name: "printers" }).flatMap((printer) => (deviceOf(printer) === device ? printer.name : [])),
+  ...accounting
+    .ask({ name: "copiers" })
+    .flatMap(({ name, address, printer }) => (address.toLowerCase() === device ? (printer ?? name) : [])),
+];
 
 export interface UnexplainedAt extends Omit<UnexplainedDay, "day"> {
   readonly printer: string;
@@ -59,20 +72,4 @@ async function lookedFor(deps: Deps): Promise<readonly UnexplainedAt[]> {
     if (pages > 0) found.push({ printer: printer.name, pages, amount: money(days.reduce((sum, day) => sum + day.amount, 0)) });
   }
   return found.sort((a, b) => b.pages - a.pages);
-}
-
-/** Compared from look to look of the box, for only then no job was under way; a stretch belongs to the day it began in. */
-async function beyondJobs(
-  { books }: Deps,
-  printers: readonly string[],
-  { unit, stretches }: CountedPages,
-  { from, to }: { readonly from: number; readonly to: number },
-): Promise<{ pages: number; color: number }> {
-  const those = stretches.filter(({ since }) => since >= from && since < to);
-  const [first, last] = [those[0], those.at(-1)];
-  if (first === undefined || last === undefined) return { pages: 0, color: 0 };
-  const sum = (of: "pages" | "color"): number => those.reduce((total, each) => total + each[of], 0);
-  const explained = await books.printed(printers, first.since, last.until);
-  const pages = Math.max(0, sum("pages") - explained[unit]);
-  return { pages, color: Math.min(pages, Math.max(0, sum("color") - explained.color)) };
 }

@@ -1,5 +1,7 @@
 // Sums of a period: jobs, pages, charges and payments.
 import type { UserId } from "../domain/ids.ts";
+import type { JobRow } from "../domain/ledger.ts";
+import { type ExplainedPaper, explainedBy } from "../domain/unexplained-pages.ts";
 import type { BooksFile } from "./books.ts";
 import { ofUsers } from "./queries.ts";
 
@@ -14,29 +16,17 @@ export interface Takings {
   readonly paidIn: number;
 }
 
-/** Pages that some printers put out for jobs. */
-export interface PrintedPages {
-  /** Impressions as a printer's own counter may show them: with the blank backs of sheets printed on both sides. */
-  readonly impressions: number;
-  readonly color: number;
-  readonly sheets: number;
-}
-
-/** After `from`, up to and with `to`; ms since 1970. */
-export function printed(books: BooksFile, printers: readonly string[], from: number, to: number): PrintedPages {
-  const field = (path: string): string => `coalesce(json_extract(json, '${path}'), 0)`;
-  const [sides, sheets] = [field("$.impressions"), field("$.sheets")];
-  const found = books.guard(() =>
+/** Paper that the ledger has at some printers after `from` (ms since 1970), oldest first. */
+export function printed(books: BooksFile, printers: readonly string[], from: number): ExplainedPaper[] {
+  const rows = books.guard(() =>
     books.database
       .prepare(
-        `SELECT sum(max(${sides}, ${field("$.evidence.impressions")}, iif(${sheets} < ${sides}, 2 * ${sheets}, 0))) AS impressions,
-           sum(${field("$.impressionsColor")}) AS color, sum(max(${sheets}, ${field("$.evidence.sheets")})) AS sheets
-         FROM row WHERE at > ? AND at <= ? AND kind = 'job' AND json_extract(json, '$.printer') IN (SELECT value FROM json_each(?))`,
+        `SELECT json FROM row
+         WHERE at > ? AND kind = 'job' AND json_extract(json, '$.printer') IN (SELECT value FROM json_each(?)) ORDER BY +at`,
       )
-      .get(from, to, JSON.stringify(printers)),
+      .all(from, JSON.stringify(printers)),
   );
-  const number = (name: string): number => Number(found?.[name] ?? 0);
-  return { impressions: number("impressions"), color: number("color"), sheets: number("sheets") };
+  return rows.flatMap(({ json }) => explainedBy(JSON.parse(String(json)) as JobRow) ?? []);
 }
 
 /** Sums the period from `from` on, before `to`; ms since 1970. `users`: of these people only. */

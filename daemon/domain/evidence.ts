@@ -72,7 +72,9 @@ export type ReviewReason =
 /** The whole table. `completed` without a count charges the quote, unverified; stopped without a count charges nothing and is listed. */
 export function judge(evidence: Evidence, expected: ExpectedPages, counting: CountingProfile | undefined): Verdict {
   if (!evidence.sent) return { impressions: 0, verified: true, none: true };
-  const profile = counting === "none" ? undefined : counting;
+  // A printer's job counter and its life counter need not run alike.
+  const isOtherCounter = evidence.source === "snmp" && counting !== "none" && (counting?.source ?? "snmp") !== "snmp";
+  const profile = counting === "none" || isOtherCounter ? undefined : counting;
   const trusted = profile !== undefined || evidence.source === "paper-log";
   const counted = countedImpressions(evidence, expected, profile, trusted);
   if (counted === undefined) {
@@ -129,7 +131,9 @@ function countedImpressions(
     ? [0, evidence.impressions || evidence.sheets]
     : [evidence.impressions, evidence.sheets];
   const isCount = (count: number): boolean => Number.isSafeInteger(count) && count > 0;
-  if (isCount(sides)) return provenBy(sides, evidence, expected, profile);
+  // Until it is calibrated, a life counter may include blank backs.
+  const assumed = evidence.source === "snmp" ? { perCopy: false, countsBlankBacks: true } : undefined;
+  if (isCount(sides)) return provenBy(sides, evidence, expected, profile ?? assumed);
   if (isCount(sheets)) return provenBy(withoutBlanks(expected.duplex ? 2 * sheets : sheets, expected, true), evidence, expected, undefined);
   // Some count their sheets only, and leave the other number at 0.
   const zeroProves = trusted && (final === "aborted" || final === "canceled") && (evidence.impressions === 0 || evidence.sheets === 0);
@@ -140,7 +144,7 @@ function provenBy(
   shown: number,
   { source, final }: Evidence,
   expected: ExpectedPages,
-  profile: EvidenceProfile | undefined,
+  profile: Pick<EvidenceProfile, "perCopy" | "countsBlankBacks"> | undefined,
 ): CountEvidence {
   const completed = final === "completed";
   const blanks = profile?.countsBlankBacks === true;
@@ -151,7 +155,7 @@ function provenBy(
   const backs = blanks ? blankBacks(expected) : 0;
   // A whole job shows how A3 is counted, and its counter may yet be late by the last backs.
   const wholeAs = (each: 1 | 2): number => expected.impressions + (each - 1) * large;
-  const whole = completed && ([1, 2] as const).some((each) => all >= wholeAs(each) && all <= wholeAs(each) + backs);
+  const whole = completed && ([1, 2] as const).some((each) => all >= wholeAs(each) && all <= wholeAs(each) + each * backs);
   if (whole) return { shown, sides: expected.impressions, exact: true };
   if (large === 0) return { shown, sides: withoutBlanks(all, expected, blanks), exact: whichCopy };
   // Each A3 side of a partial job may be two in the count.

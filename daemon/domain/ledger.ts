@@ -113,6 +113,10 @@ export interface JobRow extends RowBase {
   /** Number of impressions that were to be printed, where fewer came out. */
   readonly expected?: number;
   readonly sheets: number;
+  /** One page on each sheet, sent two-sided: some printers count the backs. */
+  readonly blankBacks?: true;
+  /** Box that printed a cover sheet before it, which no other field includes. */
+  readonly coverSheetAt?: BoxId;
   readonly charged: Money;
   /** Price of the pages where no user was charged: a tracked queue only records. */
   readonly price?: Money;

@@ -27,10 +27,14 @@ export interface Settlement {
   readonly review?: ReviewReason;
 }
 
+/** Number of sides of A3 and larger paper. */
+export const largeSidesOf = (lines: readonly PriceLine[]): number =>
+  lines.reduce((sum, line) => sum + (isLarge(line.size) ? line.impressions : 0), 0);
+
 /** `counting`: of that printer. */
 export function settlementOf(reservation: Reservation, evidence: Evidence, counting: CountingProfile | undefined): Settlement {
   const { facts, ticket } = reservation;
-  const large = reservation.quote.lines.reduce((sum, line) => sum + (isLarge(line.size) ? line.impressions : 0), 0);
+  const large = largeSidesOf(reservation.quote.lines);
   const expected = {
     impressions: reservation.quote.impressions,
     copies: copiesOf(facts, ticket),

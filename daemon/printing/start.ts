@@ -8,6 +8,7 @@ import type { Books } from "../books/index.ts";
 import type { BoxId, JobId, PrinterName } from "../domain/ids.ts";
 import type { Job } from "../domain/job.ts";
 import type { Actor } from "../domain/ledger.ts";
+import { type CountRange, countRange, paperOf } from "../domain/life-count.ts";
 import { deviceOf } from "../domain/printing.ts";
 import type { Secrets } from "../people/secrets.ts";
 import { Deletions } from "../people/deletions.ts";
@@ -259,7 +260,15 @@ async function pageCountsOf({ data, accounting, clock, log, shutdown }: Printing
 function deliveryTo(monitor: PrinterMonitor, spool: Spool, pages: PageCounts, conversion: Conversion, parts: PrintingParts): Delivery {
   const { accounting, config, clock, log } = parts;
   // Pages that a printer prints for the box itself are in no job's row.
-  const own = (printer: PrinterName, count?: number): void => pages.printedOwn(deviceOf({ uri: monitor.addressOf(printer) }), count);
+  const own = (printer: PrinterName, count: CountRange): void => pages.printedOwn(deviceOf({ uri: monitor.addressOf(printer) }), count);
+  const notingOwn = (printer: PrinterName, device: PrinterDevice): PrinterDevice => ({
+    ...device,
+    async print(order, following) {
+      const evidence = await device.print(order, following);
+      if (evidence.sent) own(printer, countRange(paperOf(order.expected)));
+      return evidence;
+    },
+  });
   const taking = (device: PrinterDevice) => takingPdf(device, conversion, accounting.ask({ name: "engines" }));
   const delivery = createDelivery({
     clock,
@@ -278,13 +287,12 @@ function deliveryTo(monitor: PrinterMonitor, spool: Spool, pages: PageCounts, co
       language: () => config.language,
       zone: config.timeZone,
       taking,
-      own,
+      own: (printer, count) => own(printer, { min: count, max: count }),
     }),
   });
   return {
     ...delivery,
-    runExclusive: (printer, signal, act) =>
-      delivery.runExclusive(printer, signal, (device) => act(taking(device))).finally(() => own(printer)),
+    runExclusive: (printer, signal, act) => delivery.runExclusive(printer, signal, (device) => act(notingOwn(printer, taking(device)))),
   };
 }
 

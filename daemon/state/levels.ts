@@ -33,6 +33,9 @@ export const accountingCodesFrom = 3;
 /** Tickets name trays, paper types, bins and exact finishes; queues have defaults; finishes and paper types have prices. */
 export const printOptionsFrom = 3;
 
+/** Rows of jobs tell of paper that a life counter shows and no user pays. */
+export const freePaperFrom = 3;
+
 /** A kind without its level does not compile. */
 const levels: { readonly [N in CommandName]: number } = {
   "init-box": 1,

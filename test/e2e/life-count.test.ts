@@ -5,7 +5,9 @@ import { appendFile, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
+import { keyword } from "../../daemon/ipp/protocol/build.ts";
 import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { quoinHere } from "../daemon/cli/quoin.ts";
 import { startSnmpAgent } from "../fakes/snmp-agent.ts";
 import { needs } from "../setup/tools.ts";
 import { hallConfig, printJob, until } from "./box-process.ts";
@@ -44,4 +46,40 @@ test("toner at 9 % is told, a job is proven by the life count, and twenty pages 
     return told.days.length > 0 ? told.days : undefined;
   });
   assert.deepEqual([days.length, days[0]?.pages, days[0]?.amount], [1, 20, 20 * 500]);
+});
+
+test("a counter that names sheets and counts sides: a two-sided job, its cover sheet and a test page leave twenty pages twenty", {
+  skip: needs("snmpd"),
+}, async (t) => {
+  const directory = await mkdtemp(join(tmpdir(), "quoin-paper-"));
+  t.after(() => rm(directory, { recursive: true, force: true }));
+  const paperFile = join(directory, "paper");
+  const agent = await startSnmpAgent({ paperFile, unit: 8, trays: [{ name: "Tray 1", unit: 8, capacity: 500, level: 125 }] });
+  t.after(() => agent.close());
+  const { box } = await hall(t, { printer: { paperFile }, box: { config: `${hallConfig}snmp:\n  port: ${agent.port}\n` } });
+  const params = { printer: "hall" };
+  const { uri } = await box.client.call("GET /api/v1/printers/{printer}", { params });
+  const look = () => box.client.call("PUT /api/v1/printers/{printer}", { params, body: { uri } });
+  await look();
+  const { stdout } = await quoinHere(["printer", "show", "hall", "--data", box.data]);
+  assert.match(stdout, /Tray 1 · 25\s%, \D+125/);
+
+  const template = [keyword("sides", "two-sided-long-edge"), keyword("job-sheets", "standard")];
+  await printJob(box.ready.ipp, testDocument("Hers"), "amelie", "Homework", template);
+  await pricedJobs(box, 1);
+  await release(box);
+  const [job] = await printed(box);
+  assert.deepEqual([job?.impressions, job?.sheets], [3, 2]);
+  await look();
+  await box.client.call("POST /api/v1/printers/{printer}/test-page", { params });
+  await look();
+  const unexplained = async () => (await box.client.call("GET /api/v1/printers/{printer}/unexplained", { params })).days;
+  assert.deepEqual(await unexplained(), []);
+
+  await appendFile(paperFile, "past the box\n".repeat(20));
+  await look();
+  assert.equal(
+    (await unexplained()).reduce((sum, { pages }) => sum + pages, 0),
+    20,
+  );
 });

@@ -5,6 +5,7 @@ import { noSums } from "../../daemon/domain/report.ts";
 import { isMoneyRow, isPosted, type JobRow, type MoneyRow, type Row, unbalanced } from "../../daemon/domain/ledger.ts";
 import { tryRule } from "../../daemon/domain/rule-trial.ts";
 import type { World } from "../daemon/state/world.ts";
+import { explainedBy } from "../../daemon/domain/unexplained-pages.ts";
 
 export function fakeBooks(world: World, readers: Set<(revision: number) => void>): Deps["books"] {
   const jobRows = (): JobRow[] => world.rows.filter((row): row is JobRow => row.kind === "job");
@@ -98,11 +99,11 @@ export function fakeBooks(world: World, readers: Set<(revision: number) => void>
       const paidIn = within.reduce((total, row) => total + (row.kind === "top-up" ? (row.legs[0]?.amount ?? 0) : 0), 0);
       return { jobs: jobs.length, mono: sum((row) => row.impressions) - color, color, charged: sum((row) => row.charged), paidIn };
     },
-    printed: async (printers, from, to) => {
-      const rows = jobRows().filter(({ at, printer = "" }) => at > from && at <= to && printers.includes(printer));
-      const sum = (of: (row: JobRow) => number): number => rows.reduce((total, row) => total + of(row), 0);
-      return { impressions: sum((row) => row.impressions), color: sum((row) => row.impressionsColor), sheets: sum((row) => row.sheets) };
-    },
+    printed: async (printers, from) =>
+      jobRows()
+        .filter(({ at, printer = "" }) => at > from && printers.includes(printer))
+        .toSorted((a, b) => a.at - b.at)
+        .flatMap((row) => explainedBy(row) ?? []),
     use: async (user, since) => {
       const rows = jobRows().filter((row) => row.user === user && row.at >= since && row.impressions > 0);
       const sum = (of: (row: JobRow) => number): number => rows.reduce((total, row) => total + of(row), 0);

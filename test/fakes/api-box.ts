@@ -7,7 +7,7 @@ import { Clouds } from "../../daemon/clouds/clouds.ts";
 import type { Config } from "../../config/index.ts";
 import type { Accounting, Fact } from "../../daemon/accounting.ts";
 import type { BoxStatus, Deps } from "../../daemon/api/deps.ts";
-import type { CountedPages } from "../../daemon/printing/printers/page-counts.ts";
+import type { CountedPages } from "../../daemon/domain/unexplained-pages.ts";
 import type { PrinterCondition } from "../../daemon/printing/printers/printer-monitor.ts";
 import { pack, plainTicket } from "../../daemon/domain/document.ts";
 import { type CommandId, type JobId, type QueueName, rowId, type UserId } from "../../daemon/domain/ids.ts";

@@ -102,6 +102,8 @@ const jobRow = z.object({
   impressionsColor: z.int(),
   expected: some,
   sheets: z.int(),
+  blankBacks: z.literal(true).exactOptional(),
+  coverSheetAt: words,
   charged: moneyOut,
   price: money,
   refunded: money,

@@ -2,7 +2,9 @@
 // printer's own address. Kept in one file; losing it costs a week of comparison, and no money.
 import { readFile } from "node:fs/promises";
 import { z } from "zod";
+import { type CountRange, maxCounterLagMs } from "../../domain/life-count.ts";
 import type { LifeCount } from "../../domain/printing.ts";
+import type { CountedInterval, CountedPages } from "../../domain/unexplained-pages.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { writeBehind, type BackgroundFile } from "../../runtime/files.ts";
 import type { Log } from "../../runtime/log.ts";
@@ -11,22 +13,21 @@ const hourMs = 60 * 60_000;
 /** The console shows a week. */
 const keptMs = 8 * 24 * hourMs;
 
+/** Single moves that are kept beside the hours, to tell how the counter runs. */
+const maxMoves = 24;
+
 const whole = z.int().nonnegative();
 const stretch = z.object({ since: whole, until: whole, pages: whole, color: whole });
 const record = z.object({
   at: whole,
   last: z.object({ unit: z.enum(["impressions", "sheets"]), count: whole, color: whole.exactOptional() }),
   stretches: z.array(stretch),
+  moves: z.array(stretch).exactOptional(),
+  watchedSince: whole.exactOptional(),
+  /** Pages that the box printed without a job, and that the counter has not shown yet. */
+  own: z.object({ min: whole, max: whole, at: whole }).exactOptional(),
 });
 const file = z.record(z.string(), record);
-
-/** One leaves off where the next begins, but for times without a page. ms since 1970. */
-export type CountedInterval = z.output<typeof stretch>;
-
-export interface CountedPages {
-  readonly unit: LifeCount["unit"];
-  readonly stretches: readonly CountedInterval[];
-}
 
 export interface PageCountsDeps {
   /** Says whether a job is at one of the device's printers, from any box: its pages come before the row that explains them. */
@@ -40,8 +41,6 @@ export class PageCounts {
   readonly #file: BackgroundFile;
   readonly #deps: PageCountsDeps;
   readonly #records: Map<string, z.output<typeof record>>;
-  /** Pages that the box itself prints at a device, without a job. */
-  readonly #own = new Map<string, number>();
 
   private constructor(path: string, records: Record<string, z.output<typeof record>>, deps: PageCountsDeps) {
     this.#file = writeBehind(path, (error) => deps.log.warn("page counts cannot be written", { error }));
@@ -61,35 +60,59 @@ export class PageCounts {
 
   /** undefined: its counter was never read. */
   of(device: string): CountedPages | undefined {
-    const known = this.#records.get(device);
-    return known && { unit: known.last.unit, stretches: known.stretches };
+    return this.#records.get(device);
   }
 
-  /** A test page, or a calibration: all that is counted next, unless it is known how many. */
-  printedOwn(device: string, pages = Number.POSITIVE_INFINITY): void {
-    this.#own.set(device, (this.#own.get(device) ?? 0) + pages);
+  /** Notes a cover sheet, a test page or a calibration print, by what it may add to the counter. */
+  printedOwn(device: string, { min, max }: CountRange): void {
+    const known = this.#records.get(device);
+    if (known === undefined) return;
+    const own = { min: (known.own?.min ?? 0) + min, max: (known.own?.max ?? 0) + max, at: this.#deps.clock.now() };
+    this.#records.set(device, { ...known, own });
+    this.#write();
   }
 
   note(device: string, count: LifeCount): void {
     if (this.#deps.isBusy(device)) return;
     const now = this.#deps.clock.now();
-    const before = this.#records.get(device);
-    const own = this.#own.get(device) ?? 0;
-    this.#own.delete(device);
+    const known = this.#records.get(device);
+    const stretches = (known?.stretches ?? []).filter(({ until }) => until > now - keptMs);
     // Another unit, or a count that went back: another machine, or another life of it.
-    const goesOn = before !== undefined && before.last.unit === count.unit && count.count >= before.last.count;
-    const pages = goesOn ? Math.max(0, count.count - before.last.count - own) : 0;
-    const color = Math.min(pages, Math.max(0, goesOn ? (count.color ?? 0) - (before.last.color ?? count.color ?? 0) : 0));
-    const stretches = (before?.stretches ?? []).filter(({ until }) => until > now - keptMs);
-    const open = stretches.at(-1);
-    if (pages > 0 && open && Math.floor(open.since / hourMs) === Math.floor(now / hourMs))
-      stretches.splice(-1, 1, { since: open.since, until: now, pages: open.pages + pages, color: open.color + color });
-    else if (pages > 0) stretches.push({ since: Math.min(now, before?.at ?? now), until: now, pages, color });
-    this.#records.set(device, { at: now, last: count, stretches });
-    if (before?.last.count !== count.count) this.#file.write(() => JSON.stringify(Object.fromEntries(this.#records)));
+    if (known === undefined || known.last.unit !== count.unit || count.count < known.last.count) {
+      this.#records.set(device, { at: now, last: count, stretches, watchedSince: known?.watchedSince ?? now });
+      this.#write();
+      return;
+    }
+    const { own, moves = [], ...before } = known;
+    const moved = count.count - before.last.count;
+    const ownPages = Math.min(moved, own?.max ?? 0);
+    const isOwnLagging = own !== undefined && ownPages < own.min && now - own.at < maxCounterLagMs;
+    const pages = moved - ownPages;
+    const color = Math.min(pages, Math.max(0, (count.color ?? 0) - (before.last.color ?? count.color ?? 0)));
+    const move = { since: Math.min(now, before.at), until: now, pages, color };
+    this.#records.set(device, {
+      ...before,
+      at: now,
+      last: count,
+      stretches: pages > 0 ? withMove(stretches, move) : stretches,
+      moves: (pages > 0 ? [...moves, move] : moves).filter(({ until }) => until > now - keptMs).slice(-maxMoves),
+      ...(isOwnLagging ? { own: { min: own.min - ownPages, max: own.max - ownPages, at: own.at } } : {}),
+    });
+    if (moved > 0) this.#write();
+  }
+
+  #write(): void {
+    this.#file.write(() => JSON.stringify(Object.fromEntries(this.#records)));
   }
 
   close(): Promise<void> {
     return this.#file.written();
   }
+}
+
+/** Adds a move to the stretch of its hour, or begins the next. */
+function withMove(stretches: readonly CountedInterval[], move: CountedInterval): CountedInterval[] {
+  const open = stretches.at(-1);
+  if (!open || Math.floor(open.since / hourMs) !== Math.floor(move.until / hourMs)) return [...stretches, move];
+  return stretches.with(-1, { since: open.since, until: move.until, pages: open.pages + move.pages, color: open.color + move.color });
 }

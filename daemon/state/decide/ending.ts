@@ -36,6 +36,8 @@ export interface Ending {
     | "impressionsColor"
     | "expected"
     | "sheets"
+    | "blankBacks"
+    | "coverSheetAt"
     | "charged"
     | "price"
     | "refunded"

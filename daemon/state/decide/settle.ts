@@ -2,10 +2,11 @@
 // again keeps the resolve keys of its attempts, and takes them along when it ends: its absence then says that no attempt can commit.
 import { assert } from "../../domain/bug.ts";
 import { type Account, capture, left, owing, post } from "../../domain/account.ts";
+import { sidesOf } from "../../domain/document.ts";
 import { takenFromGrants } from "../../domain/grant.ts";
 import { type Evidence, stoppedByPerson } from "../../domain/evidence.ts";
 import type { JobRow } from "../../domain/ledger.ts";
-import { levelOf, saltedFrom } from "../levels.ts";
+import { freePaperFrom, levelOf, saltedFrom } from "../levels.ts";
 import { type CommandId, type OrderId, ownerOf, type ReservationId, revenue, suspense } from "../../domain/ids.ts";
 import { type Job, waitingReasons } from "../../domain/job.ts";
 import { type Money, money, zero } from "../../domain/money.ts";
@@ -60,6 +61,13 @@ const jobOf = (view: View, reservation: Reservation): Job | undefined => {
   return job?.reservation === reservation.id ? job : undefined;
 };
 
+/** Paper beside a job's pages, for the comparison with its printer's life counter. */
+function freePaperOf(view: View, job: Job, { reservation, settlement }: EndedReservation): Pick<JobRow, "blankBacks" | "coverSheetAt"> {
+  if (levelOf(view.get(keys.meta)) < freePaperFrom) return {};
+  const hasBlankBacks = sidesOf(reservation.facts, reservation.ticket) !== "one-sided" && settlement.sheets === settlement.impressions;
+  return { ...(hasBlankBacks ? { blankBacks: true } : {}), ...(job.coverSheet ? { coverSheetAt: reservation.settler } : {}) };
+}
+
 /** Charges a settlement, counts it in quotas and deletes the reservation. The job ends, or is held again if nothing came out. */
 export function bookSettlement(command: Command, view: View, { reservation, settlement }: EndedReservation): SettlementAnswer {
   const { evidence, impressions, impressionsColor, sheets, verified, none, stopped, review } = settlement;
@@ -89,6 +97,7 @@ export function bookSettlement(command: Command, view: View, { reservation, sett
         impressionsColor,
         ...(impressions < reservation.quote.impressions ? { expected: reservation.quote.impressions } : {}),
         sheets,
+        ...freePaperOf(view, job, { reservation, settlement }),
         charged,
         ...(reservation.holds.length === 0 && job.order === undefined
           ? { price: money(settlement.lines.reduce((sum, { amount }) => sum + amount, 0)) }

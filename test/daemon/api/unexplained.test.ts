@@ -18,7 +18,7 @@ test("twenty pages past the box are told as twenty, four of them in colour, besi
     const row = { kind: "job", at: now - dayMs + 10, printer: "hall", impressions: 3, impressionsColor: 1, sheets: 3 };
     world.rows.push(row as never);
     const stretches = [{ since: now - dayMs, until: now - dayMs + 60_000, pages: 23, color: 5 }];
-    box.counted.set("hall.example", { unit: "impressions", stretches });
+    box.counted.set("hall.example", { stretches });
   });
   const { json } = await ask(it.socket, "GET", "/api/v1/printers/hall/unexplained");
   assert.equal(json.counted, true);
@@ -38,7 +38,6 @@ test("consoles that ask again and again have the books read once", async () => {
     world.must({ name: "set-printer", by, printer: "hall" as never, uri: "ipp://hall.example/ipp/print" });
     const now = deps.clock.now();
     counted.set("hall.example", {
-      unit: "impressions",
       stretches: [{ since: now - dayMs, until: now - dayMs + 60_000, pages: 20, color: 0 }],
     });
     const { printed } = deps.books;
@@ -52,4 +51,23 @@ test("consoles that ask again and again have the books read once", async () => {
   assert.ok((await told()).includes("unexplained"));
   assert.ok((await told()).includes("unexplained"));
   assert.equal(read, 1);
+});
+
+test("copies of a copier at the printer's address explain its pages, although it is tied to no printer", async () => {
+  await using it = await served(({ world, deps, counted }) => {
+    world.must({ name: "set-printer", by, printer: "hall" as never, uri: "ipp://hall.example/ipp/print" });
+    world.must({ name: "set-copier", by, copier: { name: "glass" as never, address: "Hall.example", interface: "counters" } });
+    const at = deps.clock.now() - dayMs;
+    world.rows.push({
+      kind: "job",
+      at: at + 90_000,
+      printer: "glass",
+      service: "copy",
+      impressions: 7,
+      impressionsColor: 0,
+      sheets: 7,
+    } as never);
+    counted.set("hall.example", { stretches: [{ since: at, until: at + 60_000, pages: 27, color: 0 }] });
+  });
+  assert.equal((await ask(it.socket, "GET", "/api/v1/printers/hall/unexplained")).json.days[0].pages, 20);
 });

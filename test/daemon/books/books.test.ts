@@ -229,12 +229,12 @@ describe("asking", () => {
     kept.close();
   });
 
-  test("what came out of a printer is told as its own counter may show it", () => {
+  test("what came out of a printer is told for each job, with the pages that were not charged", () => {
     const some = new Ledger();
     const hall = { printer: "hall" as PrinterName, impressionsColor: 1 };
     some.printed("ann", 500, "both sides, the last one blank", undefined, { ...hall, impressions: 3, sheets: 2 });
     some.printed("ann", 500, "one side", undefined, { ...hall, impressions: 5, sheets: 5 });
-    some.printed("ann", 500, "charged two of four", undefined, {
+    some.printed("ann", 500, "charged two of four", "more-than-sent", {
       ...hall,
       ...{ impressions: 2, sheets: 2, evidence: { source: "ipp", final: "completed", sent: true, impressions: 4 } },
     });
@@ -242,8 +242,15 @@ describe("asking", () => {
     some.printed("ann", 0, "nothing", undefined, { impressions: 0, sheets: 0 });
     const kept = booksOf(some.rows);
     const { at = 0 } = some.rows.at(-1) ?? {};
-    assert.deepEqual(printed(kept.file, ["hall", "cellar"], 0, at), { impressions: 13, color: 3, sheets: 9 });
-    assert.deepEqual(printed(kept.file, ["hall"], at, at + 1), { impressions: 0, color: 0, sheets: 0 });
+    assert.deepEqual(
+      printed(kept.file, ["hall", "cellar"], 0).map(({ sides, sheets, duplex, color }) => [sides, sheets, duplex, color]),
+      [
+        [3, 2, true, 1],
+        [5, 5, false, 1],
+        [4, 4, false, 1],
+      ],
+    );
+    assert.deepEqual(printed(kept.file, ["hall"], at), []);
     kept.close();
   });
 

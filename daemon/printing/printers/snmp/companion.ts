@@ -1,10 +1,11 @@
 // Adds a printer's SNMP agent to its driver: reports what the driver cannot tell, and never contradicts it.
 import { defined } from "../../../domain/defined.ts";
 import type { Evidence } from "../../../domain/evidence.ts";
+import { countRange, paperOf } from "../../../domain/life-count.ts";
 import type { LifeCount } from "../../../domain/printing.ts";
 import type { JobWatcher, PrinterDevice, PrinterStatus, PrintOrder } from "../drivers/contract.ts";
 import { Agent, type AgentDeps } from "./agent.ts";
-import { isCounted, wholeJob, withPages } from "./page-evidence.ts";
+import { isCounted, LifeCountEvidence } from "./page-evidence.ts";
 import type { SnmpCondition } from "./reader.ts";
 import { ForeignPageDetector } from "./foreign-pages.ts";
 
@@ -54,7 +55,7 @@ function complete(told: PrinterStatus, { state, reasons, supplies, paperLevels }
 class Pages {
   readonly #device: PrinterDevice;
   readonly agent: Agent;
-  readonly #deps: AgentDeps;
+  readonly #lifeCount: LifeCountEvidence;
   readonly #foreignPages: ForeignPageDetector;
   #printing = 0;
   /** The driver heard a number of its own last time. */
@@ -65,7 +66,7 @@ class Pages {
   constructor(device: PrinterDevice, agent: Agent, deps: AgentDeps) {
     this.#device = device;
     this.agent = agent;
-    this.#deps = deps;
+    this.#lifeCount = new LifeCountEvidence(agent, deps.clock);
     this.#foreignPages = new ForeignPageDetector(deps.clock);
   }
 
@@ -85,10 +86,10 @@ class Pages {
     try {
       const evidence = await this.#device.print(order, { ...following, started });
       if (!evidence.sent) return evidence;
-      this.#foreignPages.printed(wholeJob(order.expected, before?.unit ?? "impressions").most);
+      this.#foreignPages.printed(countRange(paperOf(order.expected)).max);
       this.#driverCounts = isCounted(evidence);
       if (this.#driverCounts || before === undefined) return evidence;
-      const full = await withPages(evidence, this.agent, before, order.expected, { ...following, clock: this.#deps.clock });
+      const full = await this.#lifeCount.addPages(evidence, { ...following, before, expected: order.expected });
       this.#stuckAt = full === evidence ? before.count : undefined;
       return full;
     } finally {

@@ -1,10 +1,9 @@
 // Detects pages from other senders: the life count then moves between the box's own jobs, and a difference of that count proves nothing
 // about a job.
+import { maxCounterLagMs } from "../../../domain/life-count.ts";
 import type { LifeCount } from "../../../domain/printing.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 
-/** A counter may run late, and count the blank backs that we did not: what moves so soon after a job of ours is taken for its. */
-const lateMs = 5 * 60_000;
 /** Time for which such a page is remembered: users who copy there today will copy there tomorrow. */
 const rememberedMs = 24 * 60 * 60_000;
 
@@ -31,7 +30,7 @@ export class ForeignPageDetector {
     this.#known = count;
     if (before?.unit !== count.unit || count.count < before.count) return 0;
     const now = this.#clock.monotonic();
-    if (now - this.#endedAt > lateMs) this.#ours = 0;
+    if (now - this.#endedAt > maxCounterLagMs) this.#ours = 0;
     const moved = count.count - before.count;
     const strange = Math.max(0, moved - this.#ours);
     this.#ours = Math.max(0, this.#ours - moved);

@@ -46,7 +46,7 @@ test("what comes while a job is there is told once it is over, and what the box 
   assert.deepEqual(seen(), []);
   state.busy = false;
   note(510);
-  pages.printedOwn("hall");
+  pages.printedOwn("hall", { min: 4, max: 8 });
   note(516);
   note(517);
   assert.deepEqual(seen(), [[11, 0]]);
@@ -56,8 +56,8 @@ test("what comes while a job is there is told once it is over, and what the box 
 test("one sheet of the box's own among the pages of jobs hides none of them: their rows explain as many", async (t) => {
   const { pages, note, seen } = await counter(t);
   note(500);
-  pages.printedOwn("hall", 1);
-  pages.printedOwn("hall", 1);
+  pages.printedOwn("hall", { min: 1, max: 1 });
+  pages.printedOwn("hall", { min: 1, max: 1 });
   note(512);
   assert.deepEqual(seen(), [[10, 0]]);
   await pages.close();
@@ -72,4 +72,22 @@ test("a count that goes back begins anew, as does a damaged file", async (t) => 
   await pages.close();
   await writeFile(file, '{"hall":{"at":"yesterday"}}');
   assert.equal((await open()).of("hall"), undefined);
+});
+
+test("a test page that the counter shows late, even after a restart, is still the box's own; one that never shows hides nothing", async (t) => {
+  const { clock, open, pages, note } = await counter(t);
+  note(500);
+  pages.printedOwn("hall", { min: 1, max: 1 });
+  note(500);
+  await pages.close();
+  const again = await open();
+  const look = (count: number): void => again.note("hall", { unit: "impressions", count });
+  look(501);
+  assert.deepEqual(again.of("hall")?.stretches, []);
+  again.printedOwn("hall", { min: 1, max: 1 });
+  clock.advance(hour);
+  look(501);
+  look(521);
+  assert.equal(again.of("hall")?.stretches[0]?.pages, 20);
+  await again.close();
 });

@@ -1,0 +1,90 @@
+// Tests the comparison of a life counter with the ledger: no page is invented, and twenty past the box are twenty.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { BoxId } from "../../../daemon/domain/ids.ts";
+import type { JobRow } from "../../../daemon/domain/ledger.ts";
+import { type CountedPages, explainedBy, unexplainedByDay } from "../../../daemon/domain/unexplained-pages.ts";
+
+const minute = 60_000;
+const day = 24 * 60 * minute;
+const box = "here" as BoxId;
+
+const row = (at: number, impressions: number, more: object = {}) =>
+  ({ at, impressions, impressionsColor: 0, sheets: impressions, ...more }) as JobRow;
+const a3 = (sides: number) => ({ report: { sides: { a3: [sides, 0] } } });
+const move = (since: number, pages: number, color = 0) => ({ since, until: since + minute, pages, color });
+const compare = (counted: CountedPages, rows: readonly JobRow[]) =>
+  unexplainedByDay(
+    counted,
+    rows.flatMap((each) => explainedBy(each) ?? []),
+    { days: [day, 2 * day], box },
+  );
+const pagesOf = (...given: Parameters<typeof compare>) => compare(...given).map(({ pages }) => pages);
+
+/** Ten sides on five sheets; three copies of three pages, two-sided; four of A3; three of A3, two-sided; five single pages sent two-sided. */
+const jobs = [
+  [10, { sheets: 5 }],
+  [9, { sheets: 6 }],
+  [4, a3(4)],
+  [3, { sheets: 2, ...a3(3) }],
+  [5, { blankBacks: true }],
+] as const;
+const counters = {
+  sheets: [5, 6, 4, 2, 5],
+  "sheets, A3 twice": [5, 6, 8, 4, 5],
+  sides: [10, 9, 4, 3, 5],
+  "sides, A3 twice": [10, 9, 8, 6, 5],
+  "blank backs": [10, 12, 4, 4, 5],
+  "every blank back, A3 twice": [10, 12, 8, 8, 10],
+};
+
+for (const [name, counts] of Object.entries(counters))
+  test(`a counter of ${name}: jobs leave nothing, and twenty pages in the same hour are twenty`, () => {
+    const rows = jobs.map(([sides, more], i) => row(day + i * minute + 10, sides, more));
+    const moves = counts.map((pages, i) => move(day + i * minute, pages));
+    const hour = (more: number) => [
+      { since: day, until: day + 9 * minute, pages: counts.reduce((sum, each) => sum + each, more), color: 0 },
+    ];
+    assert.deepEqual(pagesOf({ stretches: hour(0), moves }, rows), [0, 0]);
+    assert.deepEqual(pagesOf({ stretches: hour(0) }, rows), [0, 0]);
+    assert.deepEqual(pagesOf({ stretches: hour(20), moves: [...moves, move(day + 8 * minute, 20)] }, rows), [20, 0]);
+  });
+
+test("where nothing shows how the counter runs, the fewest pages are unexplained; an earlier day settles it", () => {
+  const rows = [row(day + 10, 10, { sheets: 5 }), row(2 * day + 10, 10, { sheets: 5 })];
+  assert.deepEqual(pagesOf({ stretches: [move(2 * day, 25)] }, rows), [0, 15]);
+  assert.deepEqual(pagesOf({ stretches: [move(day, 5), move(2 * day, 25)] }, rows), [0, 20]);
+});
+
+test("a counter that lags invents nothing, and a job from before the first look explains nothing", () => {
+  const rows = [row(day + 10, 10, { sheets: 5 })];
+  const halves = [move(day, 5), move(day + minute, 5)];
+  assert.deepEqual(pagesOf({ stretches: [{ ...move(day, 10), until: day + 2 * minute }], moves: halves }, rows), [0, 0]);
+  assert.deepEqual(pagesOf({ stretches: [move(day + minute, 10)] }, rows), [0, 0]);
+  assert.deepEqual(pagesOf({ stretches: [move(day + minute, 20)], watchedSince: day + minute }, rows), [20, 0]);
+});
+
+test("copies and received faxes explain pages, also when booked the next day; scans and sent faxes do not", () => {
+  const rows = [
+    row(day + 2 * minute, 6, { service: "copy", user: "ann", impressionsColor: 2 }),
+    row(day + 3 * minute, 3, { service: "fax" }),
+    row(day + 3 * minute, 8, { service: "fax", user: "ann" }),
+    row(day + 3 * minute, 8, { service: "fax", review: "copied-by-nobody" }),
+    row(day + 3 * minute, 9, { service: "scan", user: "ann" }),
+    row(2 * day + 5 * minute, 40, { service: "copy", user: "bob" }),
+  ];
+  assert.deepEqual(compare({ stretches: [move(day, 6 + 3 + 30 + 20, 5), move(2 * day, 10)] }, rows), [
+    { pages: 20, color: 3 },
+    { pages: 0, color: 0 },
+  ]);
+});
+
+test("another box's cover sheet and the uncounted pages of a stopped job are explained", () => {
+  const rows = [
+    row(day + 1, 2, { coverSheetAt: "there" }),
+    row(day + 2, 2, { coverSheetAt: box }),
+    row(day + 3, 0, { expected: 6, review: "stopped-without-count" }),
+    row(day + 4, 1, { expected: 50 }),
+  ];
+  assert.deepEqual(pagesOf({ stretches: [move(day, 3 + 2 + 6 + 1 + 20)] }, rows), [20, 0]);
+});
