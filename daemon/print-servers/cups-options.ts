@@ -56,7 +56,7 @@ export const sidesValues: Readonly<Record<Sides, readonly string[]>> = {
 /** Values that leave the choice to the printer's panel. */
 const printersChoice = /^(?:default|printerdefault|printers|unknown)?$/;
 
-/** As in CUPS, the driver's option wins over `sides`, and that over the driver's default. undefined: another value, such as a booklet. */
+/** Reads the driver's option, else `sides`, else the driver's default, as CUPS does. undefined: another value, such as a booklet. */
 function sidesIn(options: CupsOptions, otherwise: Sides): Sides | undefined {
   const names = [...duplexOptions, "sides", ...duplexOptions.map((name) => `default${name}`)];
   const value = names.map((name) => options.get(name) ?? "").find((each) => !printersChoice.test(each));

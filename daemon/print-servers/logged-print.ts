@@ -1,4 +1,4 @@
-// What the readers of print logs find: documents that came out, and lines that are not counted.
+// Results of reading a print log: documents that came out, and lines that are not counted.
 import type { SkipReason } from "../domain/counted-print.ts";
 
 /** Place in a log, for the person who sent it. */

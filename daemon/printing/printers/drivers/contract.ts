@@ -14,7 +14,7 @@ export interface PrinterStatus {
   readonly reasons: readonly string[];
   /** Absent where it tells of none. */
   readonly supplies?: readonly Supply[];
-  /** How full its trays are; absent where it does not say. */
+  /** Levels of its trays; absent where it does not say. */
   readonly paperLevels?: readonly PaperLevel[];
   /** Paper that lies in it; absent where it does not say. */
   readonly mediaReady?: readonly string[];
