@@ -3,6 +3,7 @@ import { acmeSentence } from "./certificate.ts";
 import { covers } from "../certificates/names.ts";
 import { isAwaited } from "../domain/approval.ts";
 import { defined } from "../domain/defined.ts";
+import { hasUnprovenCopies } from "../domain/format-support.ts";
 import { codeDigits, codeDigitsToSet } from "../domain/user.ts";
 import { money } from "../domain/money.ts";
 import { isOverdue } from "../domain/nightly-backup.ts";
@@ -179,6 +180,7 @@ function* printers(deps: Deps, status: BoxStatus, language: Language): Iterable<
     if (printer.capabilities && !isCalibrated(printer)) {
       yield { level: "advice", code: "printer-uncalibrated", subject: printer.name, facts };
     }
+    if (hasUnprovenCopies(printer.evidence)) yield { level: "advice", code: "printer-copies-unproven", subject: printer.name, facts };
     if (condition?.snmp && condition.snmp !== "snmp-locked") {
       const reason = standstillSentence(language, [condition.snmp]);
       yield { level: "advice", code: "printer-snmp", subject: printer.name, facts: { ...facts, reason } };

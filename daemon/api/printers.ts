@@ -1,5 +1,6 @@
 // Printers: their settings, their capabilities, their way of counting.
 import { defined } from "../domain/defined.ts";
+import { trustedCapabilities } from "../domain/format-support.ts";
 import { plain } from "../domain/plain.ts";
 import type { Printer, SnmpReader } from "../domain/printing.ts";
 import { isRefusal, refuse } from "../domain/refusal.ts";
@@ -155,6 +156,7 @@ function printerView(printer: Printer, conditions: readonly PrinterCondition[]):
         }
       : {}),
     ...(evidence ? { evidence } : {}),
+    ...(trustedCapabilities(printer)?.singleCopies ? { singleCopies: true } : {}),
     ...(countsNothing ? { countsNothing } : {}),
     ...(snmp ? { snmp: shown(snmp) } : {}),
     state: condition?.state ?? "unknown",

@@ -166,6 +166,7 @@ function printerShown(context: Context, printer: PrinterView): string[] {
     ...Object.entries(printer.options ?? {}).map(([name, values]): [string, string] => [name, values.join(", ")]),
     printer.askedAt === undefined ? undefined : [say(language, "cli.head.asked"), context.date(printer.askedAt)],
     [say(language, "cli.head.counts"), counts],
+    printer.singleCopies && [say(language, "admin.printer.copies"), say(language, "admin.printer.copies.by-box")],
     ...levelFacts(language, printer),
   ]);
 }

@@ -1,5 +1,6 @@
 // Decides whether a printer gets a document as it came, a converted one, or none. Price, reservation, offer and delivery all ask here, so
 // that what is charged is what comes out.
+import { defined } from "./defined.ts";
 import {
   bookletOrder,
   isBooklet,
@@ -7,7 +8,6 @@ import {
   type DocumentFormat,
   drawnByPrinters,
   impressionsInCopy,
-  mostCopies,
   mostPages,
   type PackedFacts,
   pagesOf,
@@ -18,8 +18,10 @@ import {
   type Ticket,
 } from "./document.ts";
 import { finishesOf } from "./finishes.ts";
+import { forFormat, isStreamed, maxCopiesOf } from "./format-support.ts";
 import { fitsOn, isSameSize, mediaSize, type PaperSize, sheets, sizeOfMedia, usualPapers } from "./paper.ts";
 import { asTold, type Capabilities, type Feature, lacking, neverAsked, type SheetBack } from "./printing.ts";
+import { chooseDpi, chooseType, fitsPrinter, isColorType, isRaster, prefersUrf, type RasterType, sheetBackFor } from "./raster.ts";
 
 /** Converters of a box: its own readers of rasters and pictures, and Ghostscript where it is installed. */
 export type Engine = "rasters" | "ghostscript";
@@ -48,12 +50,18 @@ export interface ConversionOrder {
   readonly layout?: Layout;
   /** So often after each other in the document itself, for a printer that prints one. */
   readonly copies: number;
+  /** Each sheet is repeated before the next one. Rasters only. */
+  readonly uncollated?: true;
   /** Written into formats that carry their own. */
   readonly sides: Sides;
   readonly back: SheetBack;
   /** Width and height in points, upright: every page is laid on it. Absent: each page has its own. */
   readonly sheet?: PaperSize;
   readonly dpi: number;
+  /** Pixels of a PWG or Apple raster; absent: sGray or sRGB. */
+  readonly rasterType?: RasterType;
+  /** Lines in each strip of PCLm. */
+  readonly stripHeight?: number;
   /** Sides that must come of it: another number would be printed otherwise than it is paid for. */
   readonly impressions: number;
 }
@@ -83,7 +91,18 @@ export interface MissingFeatures {
   readonly lacks: readonly [Feature, ...Feature[]];
 }
 
-/** Finds how the document is printed there as `wanted`, or which feature the printer lacks and this box cannot replace. */
+/** One document for one printer. */
+interface PrintRequest {
+  readonly ticket: Ticket;
+  readonly facts: PackedFacts;
+  readonly format: DocumentFormat;
+  readonly able: Capabilities;
+}
+
+/**
+ * Finds how the document is printed there as `wanted`, or which feature the printer lacks and this box cannot replace. Where the plan tells
+ * the printer more copies than it makes, they become several jobs (`daemon/printing/jobs/copy-rounds.ts`).
+ */
 export function wayToPrint(
   wanted: Ticket,
   facts: PackedFacts,
@@ -91,31 +110,56 @@ export function wayToPrint(
   able: Capabilities = neverAsked,
   engines: readonly Engine[] = [],
 ): PrintPlan | MissingFeatures {
-  const way = wayInOneJob(wanted, facts, format, able, engines);
-  // More copies than it makes at a time are several jobs there (printing/jobs/copy-rounds.ts).
-  return "lacks" in way && way.lacks.includes("copies")
-    ? wayInOneJob(wanted, facts, format, { ...able, copies: mostCopies, collations: [] }, engines)
-    : way;
+  const own = forFormat(able, format);
+  if (drawnByPrinters.includes(format)) return wayAsItCame(wanted, facts, format, own);
+  const ticket = asTold(wanted, facts, own);
+  const request: PrintRequest = { ticket, facts, format, able };
+  const [first, ...more] = lackingUnconverted(request);
+  if (first === undefined) {
+    const converted = gainsByConversion(request) ? planConversion(request, engines) : undefined;
+    return checkCollation(converted ?? { ticket, told: ticket, format }, able);
+  }
+  const [lack, ...others] = [first, ...more].filter((feature) => !makesUpFor(feature, request));
+  if (lack !== undefined) return { lacks: chooseTarget(request) ? [lack, ...others] : [first, ...more] };
+  const keepsPaper = isRaster(format) && able.formats.includes(format) && ticket.numberUp === 1;
+  const converted = planConversion(keepsPaper ? request : { ...request, ticket: onOnePaper(request) }, engines);
+  return converted ? checkCollation(converted, able) : { lacks: [first, ...more] };
 }
 
-function wayInOneJob(
-  wanted: Ticket,
-  facts: PackedFacts,
-  format: DocumentFormat,
-  able: Capabilities,
-  engines: readonly Engine[],
-): PrintPlan | MissingFeatures {
-  if (drawnByPrinters.includes(format)) return wayAsItCame(wanted, facts, format, able);
-  const ticket = asTold(wanted, facts, able);
-  const [first, ...more] = lacking(ticket, format, able);
-  const asItCame: PrintPlan = { ticket, told: ticket, format };
-  if (first === undefined) return isOnOtherPaper(ticket, facts) ? (fitted(ticket, facts, format, able, engines) ?? asItCame) : asItCame;
-  const laid = onOnePaper(ticket, facts, able);
-  const making = makingOf(laid, facts, able);
-  const [lack, ...others] = [first, ...more].filter((feature) => !making || !makesUpFor(feature, ticket));
-  if (lack !== undefined) return { lacks: [lack, ...others] };
-  if (!making || !enginesFor(making, format).every((engine) => engines.includes(engine))) return { lacks: [first, ...more] };
-  return { ticket: laid, told: toldOf(making, laid, facts, able), making, format: spelling(making.target, able) ?? making.target };
+/** Lists what keeps the printer from printing the document as it came. Copies never do. */
+function lackingUnconverted(request: PrintRequest): readonly Feature[] {
+  const { ticket, facts, format, able } = request;
+  const lacks = lacking(ticket, format, able).filter((feature) => feature !== "copies");
+  if (!isRaster(format) || facts.raster === undefined || lacks.includes("document-format")) return lacks;
+  const job = { sides: sidesOf(facts, ticket), isGray: ticket.color === "monochrome" };
+  const isUnsure = format === "image/pwg-raster" && prefersUrf(able, job.sides);
+  return fitsPrinter(facts.raster, format, able, job) && !isUnsure ? lacks : ["document-format", ...lacks];
+}
+
+/** Says whether a document that the printer takes is better converted, where the box can do that. */
+function gainsByConversion(request: PrintRequest): boolean {
+  const { ticket, facts, format, able } = request;
+  // A picture has no size of its own to printers, and each of its copies should look like a single one.
+  if (format === "image/jpeg") return false;
+  // Printers cut what is larger than the paper they are told, or ask for another. A user may want just that.
+  const isCutOnPurpose = (ticket.scaling === "none" || ticket.scaling === "fill") && able.scalings?.includes(ticket.scaling) === true;
+  if (isOnOtherPaper(ticket, facts)) return !isCutOnPurpose;
+  // Printers announce ranges and layouts for the formats that they draw. Older records do not say how a raster was drawn.
+  if (isRaster(format) && (facts.raster === undefined || ticket.pageRanges !== undefined || ticket.numberUp > 1)) return true;
+  return repeatsOf(request, format) > 1;
+}
+
+function planConversion(request: PrintRequest, engines: readonly Engine[]): PrintPlan | undefined {
+  const { ticket, facts, format, able } = request;
+  const making = makingOf(request, engines);
+  if (!making || !enginesFor(making, format).every((engine) => engines.includes(engine))) return undefined;
+  return { ticket, told: toldOf(making, ticket, facts, able), making, format: spelling(making.target, able) ?? making.target };
+}
+
+/** Copies in several jobs cannot come out uncollated. */
+function checkCollation(plan: PrintPlan, able: Capabilities): PrintPlan | MissingFeatures {
+  const { told, format } = plan;
+  return told.uncollated && told.copies > maxCopiesOf(able, format) ? { lacks: ["multiple-document-handling"] } : plan;
 }
 
 /**
@@ -138,22 +182,6 @@ function wayAsItCame(wanted: Ticket, facts: PackedFacts, format: DocumentFormat,
   };
 }
 
-/** Printers cut what is larger than the paper they are told, or ask for another: the page is made to fit here, where that can be done. */
-function fitted(
-  ticket: Ticket,
-  facts: PackedFacts,
-  format: DocumentFormat,
-  able: Capabilities,
-  engines: readonly Engine[],
-): PrintPlan | undefined {
-  // A picture has no size of its own to printers.
-  if (format === "image/jpeg") return undefined;
-  if ((ticket.scaling === "none" || ticket.scaling === "fill") && able.scalings?.includes(ticket.scaling)) return undefined;
-  const making = makingOf(ticket, facts, able);
-  if (!making || !enginesFor(making, format).every((engine) => engines.includes(engine))) return undefined;
-  return { ticket, told: toldOf(making, ticket, facts, able), making, format: spelling(making.target, able) ?? making.target };
-}
-
 /** Some page is of another size than the paper that it comes out on. Of several on a side each is made to fit anyway. */
 function isOnOtherPaper(ticket: Ticket, facts: PackedFacts): boolean {
   const sheet = ticket.media === undefined ? undefined : sizeOfMedia(ticket.media);
@@ -161,14 +189,18 @@ function isOnOtherPaper(ticket: Ticket, facts: PackedFacts): boolean {
   return pagesOf(facts, ticket).some(({ size }) => !isSameSize(sheets[size] ?? facts.odd ?? [1, 1], sheet));
 }
 
-function makesUpFor(feature: Feature, ticket: Ticket): boolean {
+function makesUpFor(feature: Feature, request: PrintRequest): boolean {
+  const { ticket, able } = request;
   switch (feature) {
     case "document-format":
     case "page-ranges":
     case "number-up":
     case "imposition-template":
-    case "copies":
       return true;
+    case "sides":
+      return able.duplex; // in another format
+    case "multiple-document-handling":
+      return repeatsOf(request, chooseTarget(request) ?? "") > 1;
     case "print-color-mode":
       return ticket.color === "monochrome";
     default:
@@ -176,25 +208,49 @@ function makesUpFor(feature: Feature, ticket: Ticket): boolean {
   }
 }
 
+/** Ghostscript draws every copy before the first is sent. Beyond so many sides a job for each copy starts sooner. */
+const maxDrawnRepeats = 500;
+
 /**
- * One after the other in one document: only where each begins on a new sheet by itself and none is stapled, which would hold them all together,
- * and only for a printer of single copies, or a count of one copy's sides would be taken for all of them.
+ * Returns how many copies go into the document itself: all or one. All, for a printer of single copies, where each copy begins on a new sheet
+ * and none is finished: one staple would hold them all together.
  */
-function repeats(ticket: Ticket, facts: PackedFacts, able: Capabilities): boolean {
-  const [each, copies] = [impressionsInCopy(facts, ticket), copiesOf(facts, ticket)];
-  const isTurned = able.duplex && sidesOf(facts, ticket) !== "one-sided";
-  return able.copies === 1 && finishesOf(ticket).length === 0 && each * copies <= mostPages && !(isTurned && each % 2 === 1);
+function repeatsOf({ ticket, facts, able }: PrintRequest, format: string): number {
+  const copies = copiesOf(facts, ticket);
+  if (copies === 1 || maxCopiesOf(able, format) > 1 || finishesOf(ticket).length > 0) return 1;
+  const sides = impressionsInCopy(facts, ticket);
+  // A single side is sent one-sided.
+  if (able.duplex && sidesOf(facts, ticket) !== "one-sided" && sides % 2 === 1 && sides > 1) return 1;
+  if (isRaster(format)) return sides * copies <= mostPages ? copies : 1;
+  return sides * copies <= maxDrawnRepeats && !ticket.uncollated ? copies : 1;
 }
 
-const targetFor = (able: Capabilities): Target | undefined => makeable.find((each) => spelling(each, able) !== undefined);
+/** A raster without colour stays without. */
+const isGrayJob = ({ ticket, facts }: PrintRequest): boolean =>
+  ticket.color === "monochrome" || facts.raster?.types.some(isColorType) === false;
+
+/** Chooses the best format in which the printer prints this job. A raster stays in its own where it can. */
+function chooseTarget(request: PrintRequest): Target | undefined {
+  const { ticket, facts, format, able } = request;
+  const sides = sidesOf(facts, ticket);
+  const usable = [...(isRaster(format) ? [format] : []), ...makeable].filter(
+    (target) =>
+      spelling(target, able) !== undefined &&
+      (sides === "one-sided" || forFormat(able, target).duplex === able.duplex) &&
+      (!isRaster(target) || chooseType(target, able, isGrayJob(request)) !== undefined),
+  );
+  return usable[0] === "image/pwg-raster" && usable.includes("image/urf") && prefersUrf(able, sides) ? "image/urf" : usable[0];
+}
 
 /**
  * Slides have a size of no paper, and many a document is from where paper is Letter. Where such pages are laid together, or drawn for a printer that would wait
  * for paper of that very size, they come out, and are paid for, on what most of them have, or lies in it.
  */
-function onOnePaper(ticket: Ticket, facts: PackedFacts, able: Capabilities): Ticket {
-  const isLaidOut = layoutOf(ticket, facts, able) !== undefined;
-  if (ticket.media !== undefined || (!isLaidOut && targetFor(able) === "application/pdf")) return ticket;
+function onOnePaper(request: PrintRequest): Ticket {
+  const { ticket, facts, able } = request;
+  const target = chooseTarget(request) ?? "application/pdf";
+  const isLaidOut = layoutOf(request, target) !== undefined;
+  if (ticket.media !== undefined || (!isLaidOut && target === "application/pdf")) return ticket;
   const own = mediaSize(able.mediaDefault);
   const sides = new Map<SizeClass, number>();
   let isStrange = false;
@@ -212,30 +268,38 @@ function onOnePaper(ticket: Ticket, facts: PackedFacts, able: Capabilities): Tic
   };
 }
 
-function makingOf(ticket: Ticket, facts: PackedFacts, able: Capabilities): ConversionOrder | undefined {
-  const target = targetFor(able);
+function makingOf(request: PrintRequest, engines: readonly Engine[]): ConversionOrder | undefined {
+  const { ticket, facts, format, able } = request;
+  const target = chooseTarget(request);
   if (target === undefined) return undefined; // nothing that is made here
-  const copies = copiesOf(facts, ticket);
-  if (copies > able.copies && !repeats(ticket, facts, able)) return undefined;
-  const repeated = copies > able.copies ? copies : 1;
-  const layout = layoutOf(ticket, facts, able);
-  const sheet = target === "application/pdf" && !layout && !isOnOtherPaper(ticket, facts) ? undefined : sheetOf(ticket, facts);
+  // Without Ghostscript a picture still becomes a PDF, which is then sent once for each copy.
+  const copies = isRaster(target) || engines.includes("ghostscript") ? repeatsOf(request, target) : 1;
+  const layout = layoutOf(request, target);
+  const keepsSizes = target === "application/pdf" || (isRaster(format) && isRaster(target));
+  const sheet = keepsSizes && !layout && !isOnOtherPaper(ticket, facts) ? undefined : sheetOf(ticket, facts);
   if (layout && !sheet) return undefined; // pages of several sizes are paid for as what they are laid on
+  const impressions = impressionsInCopy(facts, layout ? ticket : { ...ticket, numberUp: 1 });
   return {
     target,
     gray: ticket.color === "monochrome",
     ...(ticket.pageRanges ? { pageRanges: rangesOf(facts, ticket) } : {}),
-    ...(layout ? { layout } : {}),
-    copies: repeated,
-    sides: able.duplex ? sidesOf(facts, ticket) : "one-sided",
-    back: able.backs?.[target as "image/urf"] ?? "normal",
-    ...(sheet ? { sheet } : {}),
-    dpi: dpiOf((target === "image/urf" ? able.urfDpi : able.raster?.dpi) ?? []),
-    impressions: impressionsInCopy(facts, layout ? ticket : { ...ticket, numberUp: 1 }) * repeated,
+    copies,
+    sides: able.duplex && !(copies > 1 && impressions === 1) ? sidesOf(facts, ticket) : "one-sided",
+    back: isRaster(target) || target === "application/PCLm" ? sheetBackFor(target, able) : "normal",
+    dpi: chooseDpi(target, able, facts.raster?.dpi),
+    impressions: impressions * copies,
+    ...defined({
+      layout,
+      sheet,
+      uncollated: copies > 1 ? ticket.uncollated : undefined,
+      rasterType: isRaster(target) ? chooseType(target, able, isGrayJob(request)) : undefined,
+      stripHeight: target === "application/PCLm" ? able.pclm?.stripHeight : undefined,
+    }),
   };
 }
 
-function layoutOf(ticket: Ticket, facts: PackedFacts, able: Capabilities): Layout | undefined {
+function layoutOf(request: PrintRequest, target: Target): Layout | undefined {
+  const { ticket, facts, able } = request;
   const { numberUp } = ticket;
   const across = facts.across ? { across: true as const } : {};
   if (isBooklet(ticket)) {
@@ -243,7 +307,9 @@ function layoutOf(ticket: Ticket, facts: PackedFacts, able: Capabilities): Layou
     const order = bookletOrder(chosen.length).map((n) => chosen[n - 1] ?? 0);
     return { numberUp, pages: order.length, ...across, order };
   }
-  if (numberUp === 1 || able.numberUp?.includes(numberUp)) return undefined;
+  // Left to the printer, the last side of a copy would be filled up with the first pages of the next.
+  const printerLaysOut = forFormat(able, target).numberUp?.includes(numberUp) && !isStreamed(target) && repeatsOf(request, target) === 1;
+  if (numberUp === 1 || printerLaysOut) return undefined;
   return { numberUp, pages: impressionsInCopy(facts, { ...ticket, numberUp: 1 }), ...across };
 }
 
@@ -264,11 +330,14 @@ function toldOf(making: ConversionOrder, ticket: Ticket, facts: PackedFacts, abl
 
 const pictures: readonly DocumentFormat[] = ["image/jpeg", "image/pwg-raster", "image/urf"];
 
-/** Pictures become a PDF first; whatever else is done to it is Ghostscript's. */
-export function enginesFor(
-  { target, gray, pageRanges, layout, copies, sheet }: ConversionOrder,
-  format: DocumentFormat,
-): readonly Engine[] {
+/** Says whether a raster is only rewritten, and not drawn anew. */
+export const isRasterRewrite = ({ target, layout, sheet }: ConversionOrder, format: string): boolean =>
+  isRaster(format) && isRaster(target) && !layout && !sheet;
+
+/** Other pictures become a PDF first; whatever else is done to it is Ghostscript's. */
+export function enginesFor(making: ConversionOrder, format: DocumentFormat): readonly Engine[] {
+  if (isRasterRewrite(making, format)) return ["rasters"];
+  const { target, gray, pageRanges, layout, copies, sheet } = making;
   const isPicture = pictures.includes(format);
   const isDone = isPicture && target === "application/pdf" && !gray && pageRanges === undefined && !layout && !sheet && copies === 1;
   return [...(isPicture ? (["rasters"] as const) : []), ...(isDone ? [] : (["ghostscript"] as const))];
@@ -277,14 +346,6 @@ export function enginesFor(
 /** Printers write media types in capitals and not (RFC 2045 §5.1: it is the same). */
 const spelling = (target: Target, { formats }: Capabilities): string | undefined =>
   formats.find((each) => each.toLowerCase() === target.toLowerCase());
-
-/** Resolution that text needs; finer rasters take four times the time and space. */
-const enoughDpi = 300;
-
-function dpiOf(able: readonly number[]): number {
-  const upwards = able.toSorted((a, b) => a - b);
-  return upwards.find((each) => each >= enoughDpi) ?? upwards.at(-1) ?? enoughDpi;
-}
 
 /** The paper that was asked for, or that all pages have. */
 function sheetOf(ticket: Ticket, facts: PackedFacts): PaperSize | undefined {

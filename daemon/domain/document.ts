@@ -56,13 +56,29 @@ export interface Page {
   readonly size: SizeClass;
 }
 
+/** How a client drew a PWG or Apple raster. */
+export interface RasterFacts {
+  /** Absent where pages differ, or dots are not square. */
+  readonly dpi?: number;
+  /** Pixel types of its pages, by IPP's keywords. */
+  readonly types: readonly string[];
+  /** Sides and copies in its page headers. */
+  readonly sides: Sides;
+  readonly copies: number;
+  /** Its headers say that backs are turned, or do not agree on the sides. */
+  readonly irregular?: true;
+  /** Its pages are so many equal copies, collated or not; absent: one. */
+  readonly repeats?: number;
+}
+
 /** Result of an inspection. Pages are the document's own, before copies, ranges and number-up. */
 export interface DocumentFacts {
   readonly pages: readonly Page[];
-  /** Copies the bytes themselves ask for (PWG NumCopies); multiplies the ticket's. */
+  /** Copies the bytes themselves ask for; multiplies the ticket's until `asAsked` has moved them there. */
   readonly copiesInside: number;
-  /** Raster formats carry their sides; others undefined. */
+  /** Sides that the bytes themselves ask for. */
   readonly sidesInside?: Sides;
+  readonly raster?: RasterFacts;
   /** PWG name of the paper that PJL before the document asks for. Absent where all pages have that size. */
   readonly mediaInside?: string;
   /** Most pages lie across: several of them on a side are read with the sheet held the other way. */
@@ -192,25 +208,21 @@ export function bookletOrder(pages: number): readonly number[] {
   return order.slice(0, pages === 1 ? 2 : undefined).map((page) => (page <= pages ? page : 0));
 }
 
-/** The sides a job really gets: raster pages carry their own, unless they are laid on other sheets. */
+/** The sides a job really gets: in older records raster pages carry their own, unless they are laid on other sheets. */
 export const sidesOf = (facts: PackedFacts, ticket: Ticket): Sides => (isBooklet(ticket) ? undefined : facts.sidesInside) ?? ticket.sides;
-
-/** Each page of them says how it lies on its sheet, and so stays as it was drawn. */
-const rasters: readonly DocumentFormat[] = ["image/pwg-raster", "image/urf"];
 
 /**
  * Makes what the document asks for itself a part of its job, once: where its client asked for copies, both sides or paper, that holds, else what the document says. From
  * here on only the ticket counts, people may change it, and the document's own words are left away on the way to the printer. PCL goes on saying its paper itself.
  */
 export function asAsked(ticket: Ticket, format: DocumentFormat, facts: PackedFacts): { ticket: Ticket; facts: PackedFacts } {
-  if (rasters.includes(format)) return { ticket, facts };
   const { copiesInside, sidesInside = "one-sided", mediaInside, ...rest } = facts;
   const isOwn = ticket.sides === "one-sided" && sidesInside !== "one-sided";
   const saysPaper = drawnByPrinters.includes(format);
   return {
     ticket: {
       ...ticket,
-      copies: ticket.copies > 1 ? ticket.copies : copiesInside,
+      copies: holdsCopies(facts, ticket.copies) ? 1 : ticket.copies > 1 ? ticket.copies : copiesInside,
       sides: isOwn ? sidesInside : ticket.sides,
       ...(mediaInside === undefined || saysPaper || ticket.media !== undefined ? {} : { media: mediaInside }),
     },
@@ -222,6 +234,10 @@ export function asAsked(ticket: Ticket, format: DocumentFormat, facts: PackedFac
     },
   };
 }
+
+/** Macs draw every copy into a raster, and send the number of copies as well (OpenPrinting/cups 1143). */
+const holdsCopies = ({ raster }: PackedFacts, copies: number): boolean =>
+  raster?.repeats !== undefined && raster.copies === 1 && raster.repeats % copies === 0;
 
 /** Number of copies that come out: those that the document itself asks for, times those of the ticket. */
 export const copiesOf = (facts: PackedFacts, ticket: Ticket): number => facts.copiesInside * ticket.copies;

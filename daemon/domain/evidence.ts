@@ -38,6 +38,10 @@ export interface EvidenceProfile {
   readonly countsBlankBacks: boolean;
   /** Its impressions are sheets. */
   readonly inSheets?: true;
+  /** With `perCopy`: its sheets showed that all copies came out. */
+  readonly copiesProven?: true;
+  /** A second copy was not seen to come out, so the box makes all copies itself. */
+  readonly singleCopies?: true;
   readonly calibratedAt: number;
   /** Source of the count in the calibration print. */
   readonly source?: EvidenceSource;

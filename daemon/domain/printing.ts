@@ -17,6 +17,7 @@ import {
 } from "./document.ts";
 import type { CountingProfile, EvidenceProfile } from "./evidence.ts";
 import { type Finishing, finishings } from "./finishes.ts";
+import { forFormat, type FormatCapabilities } from "./format-support.ts";
 import type { Hours } from "./hours.ts";
 import type { PriceName, PrinterName, QueueName, TerminalName } from "./ids.ts";
 import type { IdentityStrength } from "./job.ts";
@@ -26,7 +27,7 @@ import { missingOptions, type OptionCapabilities, type OptionFeature, paperInTra
 import type { QueueDefaults } from "./queue-defaults.ts";
 
 /** Capabilities that a printer reported when it was last asked. Documents are checked against them; what comes back is judged. */
-export interface Capabilities extends OptionCapabilities {
+export interface Capabilities extends OptionCapabilities, FormatCapabilities {
   readonly makeModel: string;
   readonly formats: readonly string[];
   readonly color: boolean;
@@ -49,8 +50,12 @@ export interface Capabilities extends OptionCapabilities {
   readonly raster?: RasterKinds;
   /** Resolutions for Apple raster, dots per inch. */
   readonly urfDpi?: readonly number[];
+  /** Pixel types for Apple raster, by the keywords of PWG raster. */
+  readonly urfTypes?: readonly string[];
+  /** Resolutions for PCLm, and the lines in each of its strips. */
+  readonly pclm?: { readonly dpi: readonly number[]; readonly stripHeight?: number };
   /** Orientation of the back of a sheet in a raster; absent: as the front. */
-  readonly backs?: Partial<Readonly<Record<"image/pwg-raster" | "image/urf", SheetBack>>>;
+  readonly backs?: Partial<Readonly<Record<"image/pwg-raster" | "image/urf" | "application/PCLm", SheetBack>>>;
   /** A print server (CUPS): its count is of what it passed on, never of what came out. */
   readonly passesOn?: true;
   /** 0: it takes documents and never said a word, so this is what is believed of it. */
@@ -241,7 +246,8 @@ export const neverAsked: Capabilities = {
 /**
  * Features of a ticket that the printer lacks; empty when it has all. A capability that an older record does not mention counts as missing.
  */
-export function lacking(ticket: Ticket, format: string, able: Capabilities = neverAsked): readonly Feature[] {
+export function lacking(ticket: Ticket, format: string, printer: Capabilities = neverAsked): readonly Feature[] {
+  const able = forFormat(printer, format);
   const lacks: readonly [feature: Feature, lacking: boolean][] = [
     ["document-format", !able.formats.includes(format)],
     ["copies", ticket.copies > able.copies],

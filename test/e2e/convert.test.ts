@@ -3,11 +3,13 @@ import assert from "node:assert/strict";
 import { readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { keyword } from "../../daemon/ipp/protocol/build.ts";
+import { enumeration, integer, keyword } from "../../daemon/ipp/protocol/build.ts";
+import type { Attribute } from "../../daemon/ipp/protocol/message.ts";
 import { testDocument } from "../../daemon/printing/printers/calibration.ts";
 import { sniff } from "../../daemon/printing/documents/sniff.ts";
 import { startFakePrinter } from "../fakes/printer.ts";
 import { grainyPdf } from "../fixtures/pdf-documents.ts";
+import { type RasterPageToWrite, urfFile } from "../fixtures/raster-bytes.ts";
 import { needs } from "../setup/tools.ts";
 import { printJob, until } from "./box-process.ts";
 import { again, hall, heldJobs, ownHall, person, pricedJobs, printed, release } from "./hall.ts";
@@ -41,6 +43,48 @@ test("a PDF is printed in grey by a printer of PWG raster that cannot be told so
   const colour = (await printed(box, 2)).find(({ title }) => title === "Colour");
   assert.deepEqual([colour?.impressions, colour?.charged, phones.documents.map(sniff)], [3, 3000, ["image/urf"]]);
   assert.equal((await person(box)).balance, 50_000 - 1500 - 3000);
+});
+
+test("an inkjet that prints a raster once puts out every copy that is charged", { skip: needs("gs") }, async (t) => {
+  const urf = ["CP1", "RS75", "W8", "SRGB24", "DM3"] as const;
+  const { box, printer } = await hall(t, { printer: { formats: ["image/urf", "image/jpeg"], urf, finishings: [3, 4] } });
+  const calibrated = await box.client.call("POST /api/v1/printers/{printer}/calibration", { params: { printer: "hall" } });
+  assert.deepEqual([calibrated.evidence?.perCopy, calibrated.singleCopies], [false, true]);
+  let count = 0;
+  /** Prints three copies, and returns the sides of each job at the printer. */
+  const print = async (document: Uint8Array, format: string, ...template: Attribute[]): Promise<number[]> => {
+    const before = printer.jobs.length;
+    const title = `Job ${++count}`;
+    const number = await printJob(
+      box.ready.ipp,
+      document,
+      "amelie",
+      title,
+      [integer("copies", 3), keyword("print-color-mode", "monochrome"), ...template],
+      format,
+    );
+    await pricedJobs(box, 1);
+    await box.client.call("POST /api/v1/jobs/{job}/release", {
+      params: { job: String(number) },
+      body: { printer: "hall" },
+      once: `copies-${count}`,
+    });
+    const row = (await printed(box, count)).find((each) => each.title === title);
+    const sides = printer.jobs.slice(before).map(({ out }) => out);
+    assert.deepEqual([row?.charged, row?.verified, row?.review], [500 * sides.reduce((sum, each) => sum + each), true, undefined], title);
+    return sides;
+  };
+  const page = (gray: number): RasterPageToWrite => ({ width: 207, height: 292, dpi: 25, kind: "sgray", pixel: () => [gray] });
+  const drawn = (...grays: number[]): Buffer => urfFile(grays.map(page));
+  assert.deepEqual(await print(testDocument("a"), "application/pdf"), [9]);
+  assert.deepEqual(
+    await print(testDocument("b"), "application/pdf", keyword("sides", "two-sided-long-edge")),
+    [3, 3, 3],
+    "each on its own sheets",
+  );
+  assert.deepEqual(await print(drawn(10, 20), "image/urf", enumeration("finishings", 4)), [2, 2, 2], "each with its own staple");
+  assert.deepEqual(await print(drawn(30, 40), "image/urf"), [6], "from a phone");
+  assert.deepEqual(await print(drawn(50, 60, 50, 60, 50, 60), "image/urf"), [6], "a Mac has drawn the copies already");
 });
 
 /** The Ghostscript that works for a process, whatever confines it. */

@@ -48,6 +48,15 @@ export interface FakePrinterOptions {
   /** Loaded paper; absent: not reported. */
   readonly ready?: readonly [string, ...string[]];
   readonly mostCopies?: number;
+  /**
+   * Values of `urf-supported`. Recorded answers of Brother, Canon, Epson and HP inkjets say `CP1` there and 1 to 99 in `copies-supported`.
+   * Without a higher `CP` a raster is printed once, whatever the ticket says (michaelrsweet/pappl 117, attah/ppm2pwg 30).
+   */
+  readonly urf?: readonly [string, ...string[]];
+  /** Attributes that replace the usual ones in the answer about one `document-format` (RFC 8011 §4.2.5.1). Their `copies-supported` holds. */
+  readonly byFormat?: Readonly<Record<string, readonly Attribute[]>>;
+  /** It makes one copy of any document, and announces more. */
+  readonly ignoresCopies?: boolean;
   /** By IPP's numbers; absent: it does not speak of them. */
   readonly finishings?: readonly [number, ...number[]];
   /** Attributes of its own that it does not tell. */
@@ -76,6 +85,14 @@ export function countPages(document: Buffer): number {
   const found = reader.finish();
   if (isRefusal(found)) throw new Error(`a raster that cannot be read: ${found.refused}`);
   return found.pages.length;
+}
+
+/** Copies that the printer really makes of a document at most. */
+export function maxCopiesMade(options: FakePrinterOptions, document: Buffer): number {
+  const format = sniff(document) ?? "";
+  if (options.ignoresCopies || format === "image/pwg-raster" || format === "application/PCLm") return 1;
+  if (format === "image/urf") return Number(options.urf?.find((value) => value.startsWith("CP"))?.slice(2) ?? 1);
+  return rangesOf(group(tags.printer, options.byFormat?.[format] ?? []), "copies-supported")[0]?.to ?? Number.POSITIVE_INFINITY;
 }
 
 export const reply = (to: Message, code: number, groups: readonly Group[] = []): Message => ({
@@ -119,7 +136,7 @@ const blackAndWaste: readonly Attribute[] = [
   integer("marker-high-levels", 100, 90),
 ];
 
-export function describe(options: FakePrinterOptions, engine: Engine, quirks: Quirks): Group {
+export function describe(options: FakePrinterOptions, engine: Engine, quirks: Quirks, format = ""): Group {
   const color = options.color ?? true;
   const stopped = engine.jammed && quirks.tellsJam !== "nowhere";
   const created = options.createsJobs === false ? [] : [operations.createJob, operations.sendDocument];
@@ -156,14 +173,14 @@ export function describe(options: FakePrinterOptions, engine: Engine, quirks: Qu
       { x: 300, y: 300, units: 3 },
       { x: 600, y: 600, units: 3 },
     ),
+    ...(options.urf ? [keyword("urf-supported", ...options.urf)] : []),
     text("printer-make-and-model", "Quoin Fake Printer"),
     boolean("printer-is-accepting-jobs", true),
     enumeration("printer-state", stopped ? 5 : 3),
     keyword("printer-state-reasons", stopped ? "media-jam-error" : "none"),
     ...(options.supplies ?? blackAndWaste),
   ];
-  return group(
-    tags.printer,
-    told.filter(({ name }) => !options.omits?.includes(name)),
-  );
+  const own = options.byFormat?.[format] ?? [];
+  const usual = told.filter(({ name }) => !options.omits?.includes(name) && !own.some((each) => each.name === name));
+  return group(tags.printer, [...usual, ...own]);
 }

@@ -39,6 +39,8 @@ export interface FakeJob {
   reasons: string[];
   bytes: number;
   pages: number;
+  /** Copies that come out of its document at most. */
+  maxCopies?: number;
   out: number;
   sheets: number;
   /** Monotonic ms at which it ended. */
@@ -138,7 +140,7 @@ export function createEngine(options: { pageMs: number; quirks: Quirks; paperFil
   const printOne = async (job: FakeJob): Promise<void> => {
     Object.assign(job, { state: "processing", reasons: ["job-printing"] });
     const [pages, copy] = [chosen(job), perCopy(job)];
-    for (let i = 0; i < copy * job.ticket.copies && !stopped; i++) {
+    for (let i = 0; i < copy * Math.min(job.ticket.copies, job.maxCopies ?? job.ticket.copies) && !stopped; i++) {
       if (engine.jamAfter !== undefined && job.out >= engine.jamAfter) await jam(job);
       if (options.pageMs > 0) await systemClock.sleep(options.pageMs);
       if (isOver(job) || stopped) return;

@@ -7,7 +7,7 @@ import { group, groupOf, numberOf, textOf } from "../../daemon/ipp/protocol/buil
 import { encode, MessageReader } from "../../daemon/ipp/protocol/codec.ts";
 import { operations, statuses } from "../../daemon/ipp/protocol/codes.ts";
 import { type Attribute, type Group, type Message, tags } from "../../daemon/ipp/protocol/message.ts";
-import { countPages, describe, type FakePrinterOptions, jobGroupOf, readTicket, reply } from "./printer-answers.ts";
+import { countPages, describe, type FakePrinterOptions, jobGroupOf, maxCopiesMade, readTicket, reply } from "./printer-answers.ts";
 import { createEngine, type FakeJob, isOver, type PaperEntry } from "./printer-engine.ts";
 import { type NonsenseKind, talkNonsense } from "./printer-nonsense.ts";
 
@@ -157,7 +157,7 @@ export async function startFakePrinter(options: FakePrinterOptions = {}): Promis
     const job = engine.jobs.get(numberOf(operation, "job-id") ?? 0);
     switch (message.code) {
       case operations.getPrinterAttributes:
-        return reply(message, statuses.ok, [saying(describe(options, engine, quirks), faults.says)]);
+        return reply(message, statuses.ok, [saying(describe(options, engine, quirks, textOf(operation, "document-format")), faults.says)]);
       case operations.createJob:
       case operations.printJob: {
         const created: FakeJob = {
@@ -210,6 +210,7 @@ export async function startFakePrinter(options: FakePrinterOptions = {}): Promis
     documents.push(document);
     job.bytes = document.length;
     job.pages = options.pages ?? countPages(document);
+    job.maxCopies = maxCopiesMade(options, document);
     engine.start(job);
   };
 

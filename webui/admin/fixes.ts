@@ -26,6 +26,7 @@ const fixes: Readonly<Record<string, (subject: string) => Fix>> = {
   "printer-without-queue": () => ({ at: "/admin/queues", key: "admin.fix.choose-queue" }),
   "printer-certificate": (printer) => ({ at: printerAt(printer), key: "admin.fix.certificate" }),
   "printer-never-asked": (printer) => ({ at: printerAt(printer), key: "admin.fix.ask" }),
+  "printer-copies-unproven": (printer) => ({ at: printerAt(printer), key: "admin.fix.calibrate" }),
   "printer-uncalibrated": (printer) => ({ at: printerAt(printer), key: "admin.fix.calibrate" }),
   "printer-snmp": (printer) => ({ at: printerAt(printer), key: "admin.fix.see-printer" }),
   "time-unset": () => ({ at: "/admin/network", key: "admin.fix.clock" }),

@@ -105,6 +105,7 @@ function Said({ printer }: { readonly printer: PrinterView }) {
               ? say("admin.printer.calibrated", { at: when(evidence.calibratedAt) })
               : say(passesOn ? "admin.printer.passes-on" : countsNothing ? "admin.printer.counts-nothing" : "admin.printer.uncalibrated"),
           ],
+          [say("admin.printer.copies"), printer.singleCopies && say("admin.printer.copies.by-box")],
         ]}
       />
     </Stack>

@@ -88,6 +88,8 @@ export const printerView = z
       .object({ user: z.string(), authentication: authentication.exactOptional(), encrypts: z.literal(true).exactOptional() })
       .exactOptional(),
     evidence: z.object({ perCopy: z.boolean(), countsBlankBacks: z.boolean(), calibratedAt: time }).exactOptional(),
+    /** Its calibration did not see a second copy come out: the box makes all copies. */
+    singleCopies: z.literal(true).exactOptional(),
     /** Calibrated, it told of no page: what is sent is charged. */
     countsNothing: z.literal(true).exactOptional(),
     state: z.enum(["idle", "processing", "stopped", "unreachable", "unknown"]),

@@ -111,7 +111,10 @@ function unionOf(
     qualities: ([3, 4, 5] as const).filter((quality) => quality === 4 || able.some((each) => each.qualities?.includes(quality))),
     options: level < printOptionsFrom ? offerBasicOptions(able) : offerOptions(able, defaults),
     defaults,
-    raster: rasterOf(able.filter((each) => each.formats.includes("image/pwg-raster"))),
+    raster: rasterOf(
+      able.filter((each) => each.formats.includes("image/pwg-raster")),
+      color,
+    ),
   };
 }
 
@@ -127,29 +130,22 @@ function mediaInside(able: readonly Capabilities[], media: readonly Media[]): Pi
  * Rasters that every printer with raster takes (PWG 5102.4 §4.3). A queue offers only what all of its printers take, since a drawn raster
  * may come out at any of them.
  */
-const usualRaster = ({ color }: Capabilities): RasterKinds => ({ types: ["sgray_8", ...(color ? ["srgb_8"] : [])], dpi: [300] });
+const usualRaster = ({ color }: Pick<Capabilities, "color">): RasterKinds => ({
+  types: ["sgray_8", ...(color ? ["srgb_8"] : [])],
+  dpi: [300],
+});
 
-/** Raster the box can look into; other it could not price. */
-const readableTypes: readonly string[] = [
-  "black_1",
-  "sgray_8",
-  "sgray_16",
-  "srgb_8",
-  "srgb_16",
-  "adobe-rgb_8",
-  "adobe-rgb_16",
-  "cmyk_8",
-  "cmyk_16",
-];
+/** Raster the box can look into; other it could not price. Not `black_1`: Windows draws in the coarsest it is told of. */
+const readableTypes: readonly string[] = ["sgray_8", "sgray_16", "srgb_8", "srgb_16", "adobe-rgb_8", "adobe-rgb_16", "cmyk_8", "cmyk_16"];
 
-/** Only what all of them take: a document once drawn comes out at any of them. */
-function rasterOf(able: readonly Capabilities[]): RasterKinds {
+/** What all of them take, so that a raster is seldom rewritten, and always sGray and sRGB, which the box rewrites for any of them. */
+function rasterOf(able: readonly Capabilities[], color: boolean): RasterKinds {
   const kinds = able.map((each) => each.raster ?? usualRaster(each));
   const dpi = (kinds[0]?.dpi ?? []).filter((each) => kinds.every((kind) => kind.dpi.includes(each)));
-  const types = readableTypes.filter((type) => kinds.length > 0 && kinds.every((kind) => kind.types.includes(type)));
+  const usual = usualRaster({ color }).types;
+  const types = readableTypes.filter((type) => usual.includes(type) || kinds.every((kind) => kind.types.includes(type)));
   return {
-    // Windows draws in the coarsest it is told of: pictures without any grey.
-    types: types.includes("sgray_8") ? types.filter((type) => type !== "black_1") : types,
+    types: kinds.length > 0 ? types : usual,
     dpi: dpi.length > 0 ? dpi.toSorted((a, b) => a - b) : [300],
   };
 }

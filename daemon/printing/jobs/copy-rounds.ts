@@ -1,8 +1,9 @@
 // Prints more copies than a printer makes of one job: as several jobs, one after the other, with one evidence for them all.
 import type { Evidence } from "../../domain/evidence.ts";
 import type { Ticket } from "../../domain/document.ts";
+import { maxCopiesOf, trustedCapabilities } from "../../domain/format-support.ts";
+import type { ReservationId } from "../../domain/ids.ts";
 import type { Printer } from "../../domain/printing.ts";
-import { countingOf } from "../../domain/printing.ts";
 import { isFault } from "../../runtime/faults.ts";
 import type { JobWatcher, PrinterDevice, PrintOrder } from "../printers/drivers/contract.ts";
 
@@ -12,8 +13,13 @@ interface Rounds {
   readonly done: number;
   /** Copies of the job that is being printed. */
   readonly now: number;
+  /** Copies that the printer is asked for in all jobs. */
   readonly ordered: number;
-  /** Sides of one copy, as they were priced. */
+  /** Copies that were priced: more than `ordered` where the document repeats itself. Absent in older records: `ordered`. */
+  readonly priced?: number;
+  /** Identity of the job that is being printed; absent: that of the order. */
+  readonly reference?: ReservationId;
+  /** Sides of each copy that the printer is asked for. */
   readonly sides: number;
   readonly impressions: number;
   readonly sheets: number;
@@ -28,12 +34,18 @@ export function inRounds(device: PrinterDevice, printer: () => Printer | undefin
     status: (signal) => device.status(signal),
     print(order, following) {
       const record = printer();
-      const most = record?.capabilities?.copies ?? order.ticket.copies;
-      return order.ticket.copies <= most ? device.print(order, following) : printAll(device, order, following, { most, record });
+      const capabilities = trustedCapabilities(record);
+      if (capabilities === undefined || order.inOneJob) return device.print(order, following);
+      const maxCopies = maxCopiesOf(capabilities, order.format);
+      const perCopy = record?.evidence?.perCopy === true;
+      // To the printer, copies that the box wrote into the document are one: its count must not be multiplied by them.
+      const isCountWhole = perCopy && order.repeated === true;
+      if (order.ticket.copies <= maxCopies && !isCountWhole) return device.print(order, following);
+      return printAll(device, order, following, { maxCopies, perCopy });
     },
     async recall(reference, handle, following) {
       const { rounds, own } = parse(handle);
-      const evidence = await device.recall(reference, own, following);
+      const evidence = await device.recall(rounds?.reference ?? reference, own, following);
       return rounds === undefined ? evidence : together(rounds, evidence);
     },
   };
@@ -43,29 +55,41 @@ async function printAll(
   device: PrinterDevice,
   order: PrintOrder,
   following: JobWatcher,
-  { most, record }: { readonly most: number; readonly record: Printer | undefined },
+  { maxCopies, perCopy }: { readonly maxCopies: number; readonly perCopy: boolean },
 ): Promise<Evidence> {
   const { copies: ordered } = order.ticket;
-  const counting = countingOf(record);
-  const perCopy = counting !== undefined && counting !== "none" && counting.perCopy ? { perCopy: true as const } : {};
-  let rounds: Rounds = { done: 0, now: 0, ordered, sides: order.expected.impressions / ordered, impressions: 0, sheets: 0, ...perCopy };
+  const { copies: priced, impressions } = order.expected;
+  let rounds: Rounds = {
+    done: 0,
+    now: 0,
+    ordered,
+    priced,
+    sides: impressions / ordered,
+    impressions: 0,
+    sheets: 0,
+    ...(perCopy ? { perCopy } : {}),
+  };
   for (;;) {
     // Equal jobs, as many as are needed: 60 and 60 of 120 where 99 are the limit.
     const left = ordered - rounds.done;
-    rounds = { ...rounds, now: Math.ceil(left / Math.ceil(left / most)) };
+    // Printers without Create-Job are searched for the job's name, which must not find the job before.
+    const reference = rounds.done === 0 ? order.reference : (`${order.reference}.${rounds.done}` as ReservationId);
+    rounds = { ...rounds, reference, now: Math.ceil(left / Math.ceil(left / maxCopies)) };
     const evidence = await printRound(device, order, following, rounds);
     if (evidence.final !== "completed" || rounds.done + rounds.now === ordered) return together(rounds, evidence);
     rounds = after(rounds, evidence);
+    if (following.signal.aborted) return together(rounds, { source: evidence.source, final: "canceled", sent: false });
   }
 }
 
 async function printRound(device: PrinterDevice, order: PrintOrder, following: JobWatcher, rounds: Rounds): Promise<Evidence> {
-  const { now, sides, done } = rounds;
+  const { now, sides, done, ordered, reference = order.reference } = rounds;
+  const copies = (order.expected.copies / ordered) * now;
   const ticket: Ticket = { ...order.ticket, copies: now };
   const out = done * sides;
   try {
     return await device.print(
-      { ...order, ticket, expected: { ...order.expected, impressions: sides * now, copies: now } },
+      { ...order, reference, ticket, expected: { ...order.expected, impressions: sides * now, copies } },
       {
         ...following,
         started: (handle) => following.started(`${mark}${JSON.stringify(rounds)}\n${handle}`),
@@ -105,7 +129,11 @@ function together(rounds: Rounds, last: Evidence): Evidence {
     const { impressions: _, sheets: __, ...rest } = last;
     // After a restart the rest is not sent any more.
     if (!isLast) return { ...rest, final: "aborted", impressions, sheets };
-    return isCounted ? { ...rest, impressions: rounds.perCopy ? impressions / rounds.ordered : impressions, sheets } : last;
+    if (!isCounted) return last;
+    const copies = rounds.perCopy ? (rounds.priced ?? rounds.ordered) : 1;
+    // A count that is short of whole copies cannot be given for one of them. That of a stopped job is taken as it is.
+    if (impressions % copies !== 0) return { ...rest, final: "aborted", impressions, sheets };
+    return { ...rest, impressions: impressions / copies, sheets };
   }
   if (rounds.done === 0) return last;
   const [impressions, sheets] = [rounds.impressions + (last.impressions ?? 0), rounds.sheets + (last.sheets ?? 0)];

@@ -1,6 +1,8 @@
 // Learns how a printer counts from one small print with known pages: 3 pages, both sides, 2 copies, one page in colour. Where several ways
-// of counting fit, the printer stays uncalibrated and its counts unverified.
+// of counting fit, the printer stays uncalibrated and its counts unverified. A count of one copy is a way of counting only where the sheets
+// show that both came out; otherwise the box makes the copies for this printer.
 import type { Evidence, EvidenceProfile } from "../../domain/evidence.ts";
+import { forFormat } from "../../domain/format-support.ts";
 import type { ReservationId } from "../../domain/ids.ts";
 import type { Ticket } from "../../domain/document.ts";
 import { type Capabilities, type Feature, lacking } from "../../domain/printing.ts";
@@ -27,40 +29,44 @@ export interface TestPrint {
   readonly duplex: boolean;
 }
 
-/** Ways in which a counter may run, with the number that each shows after the test print. */
-const ways = ({
-  copies,
-  duplex,
-}: TestPrint): readonly { readonly shows: number; readonly profile?: Omit<EvidenceProfile, "calibratedAt"> }[] => {
-  const blanks = duplex ? pages % 2 : 0;
-  const sheets = duplex ? Math.ceil(pages / 2) : pages;
-  return [
-    { shows: pages * copies, profile: { perCopy: false, countsBlankBacks: false } },
-    ...(copies > 1 ? [{ shows: pages, profile: { perCopy: true, countsBlankBacks: false } }] : []),
-    ...(duplex ? [{ shows: (pages + blanks) * copies, profile: { perCopy: false, countsBlankBacks: true } }] : []),
-    ...(duplex && copies > 1 ? [{ shows: pages + blanks, profile: { perCopy: true, countsBlankBacks: true } }] : []),
-    // Sheets where impressions were asked.
-    ...(duplex ? [{ shows: sheets * copies, profile: { perCopy: false, countsBlankBacks: false, inSheets: true as const } }] : []),
-    ...(duplex && copies > 1 ? [{ shows: sheets }] : []),
-  ];
-};
+type Counting = Omit<EvidenceProfile, "calibratedAt">;
+
+/** Ways in which a counter may run, with the number that each shows for one copy. */
+const waysToCount = (duplex: boolean): readonly { readonly shows: number; readonly counting: Counting }[] => [
+  { shows: pages, counting: { perCopy: false, countsBlankBacks: false } },
+  ...(duplex
+    ? [
+        { shows: pages + (pages % 2), counting: { perCopy: false, countsBlankBacks: true } },
+        { shows: sheetsInCopy(duplex), counting: { perCopy: false, countsBlankBacks: false, inSheets: true as const } },
+      ]
+    : []),
+];
+
+const sheetsInCopy = (duplex: boolean): number => (duplex ? Math.ceil(pages / 2) : pages);
 
 /** The profile that alone explains the count. */
 export function deriveProfile(
   evidence: Evidence,
-  print: TestPrint,
-): Omit<EvidenceProfile, "calibratedAt"> | Exclude<CalibrationFailure, "lacks" | "passes-on"> {
+  { copies, duplex }: TestPrint,
+): Counting | Exclude<CalibrationFailure, "lacks" | "passes-on"> {
   if (evidence.final !== "completed") return "not-finished";
   const { impressions, sheets } = evidence;
+  const hasAllSheets = sheets === copies * sheetsInCopy(duplex);
   if (!impressions) {
-    const all = print.copies * (print.duplex ? Math.ceil(pages / 2) : pages);
-    return sheets === all ? { perCopy: false, countsBlankBacks: false } : "nothing-counted";
+    if (hasAllSheets) return { perCopy: false, countsBlankBacks: false };
+    return sheets === sheetsInCopy(duplex) ? { perCopy: false, countsBlankBacks: false, singleCopies: true } : "nothing-counted";
   }
-  const fitting = ways(print).filter(({ shows }) => shows === impressions);
-  const [only] = fitting;
+  const ways = waysToCount(duplex);
+  const ofAllCopies = ways.filter(({ shows }) => shows * copies === impressions).map(({ counting }) => counting);
+  // Sheets in one counter that the other contradicts are no way of counting.
+  const ofOneCopy = ways
+    .filter(({ shows, counting }) => copies > 1 && shows === impressions && !(hasAllSheets && counting.inSheets))
+    .map(
+      ({ counting }): Counting => (hasAllSheets ? { ...counting, perCopy: true, copiesProven: true } : { ...counting, singleCopies: true }),
+    );
+  const [only, another] = [...ofAllCopies, ...ofOneCopy];
   if (only === undefined) return "counts-in-no-known-way";
-  if (fitting.length > 1) return "ambiguous";
-  return only.profile ?? "counts-in-no-known-way";
+  return another === undefined ? only : "ambiguous";
 }
 
 export interface CalibrationDeps {
@@ -77,16 +83,19 @@ export async function calibrate(
 ): Promise<Calibration> {
   const capabilities = await device.capabilities(following.signal);
   if (capabilities.passesOn) return { why: "passes-on" };
-  const most = Math.min(capabilities.copies, 3);
-  for (const copies of most < 2 ? [1] : [2, 3].slice(0, most - 1)) {
+  const maxCopies = Math.min(forFormat(capabilities, "application/pdf").copies, 3);
+  // Copies that it announces for other formats, such as photographs, stay untested.
+  const untested = maxCopies === 1 && capabilities.copies > 1 ? { singleCopies: true as const } : {};
+  for (const copies of maxCopies < 2 ? [1] : [2, 3].slice(0, maxCopies - 1)) {
     const print = { copies, duplex: capabilities.duplex };
     const order = testOrder(print, capabilities, reference());
     const lacks = lacking(order.ticket, order.format, capabilities);
     if (lacks.length > 0) return { why: "lacks", lacks };
     const evidence = await device.print(order, { ...following, started: async () => undefined });
     const derived = deriveProfile(evidence, print);
-    if (typeof derived === "object") return { profile: { ...derived, calibratedAt: clock.now(), source: evidence.source }, evidence };
-    if (derived !== "ambiguous" || copies === most) return { why: derived, evidence };
+    if (typeof derived === "object")
+      return { profile: { ...derived, ...untested, calibratedAt: clock.now(), source: evidence.source }, evidence };
+    if (derived !== "ambiguous" || copies === maxCopies) return { why: derived, evidence };
   }
   return { why: "ambiguous" };
 }
@@ -102,6 +111,7 @@ function testOrder({ copies, duplex }: TestPrint, capabilities: Capabilities, re
     bytes: bytes.length,
     ticket: { copies, sides: duplex ? "two-sided-long-edge" : "one-sided", color, numberUp: 1 },
     expected: { impressions: pages * copies, copies, duplex },
+    inOneJob: true,
     document: async function* () {
       yield bytes;
     },

@@ -45,7 +45,9 @@ export interface PrinterMonitorParts extends DeviceDeps {
   readonly wrap?: (device: PrinterDevice, name: PrinterName) => PrinterDevice;
 }
 
-/** Time limit while a person waits at a screen or a shell. */
+/** Time limit for a printer that may be asleep: a Canon needs 18 s for its first answer. */
+const wakeMs = 25_000;
+/** Time limit for a printer that did not answer last time. That question has woken it, if it only slept. */
 const probeMs = 5_000;
 /** Three pages, both sides, twice, on the slowest printer still in use. */
 const calibrateMs = 3 * 60_000;
@@ -120,13 +122,13 @@ export class PrinterMonitor {
     if (authority !== undefined) await this.#parts.trust.forget(authority);
     // An agent that refused is left alone for a while; after a change of its settings it is asked at once.
     if (this.condition(name).snmp !== undefined) this.#devices.delete(name);
-    return this.probe(name);
+    return this.probe(name, wakeMs);
   }
 
   /** Asks what it can do and writes that down. Throws Fault printer-failed. */
-  async probe(name: PrinterName): Promise<Capabilities | Refusal> {
+  async probe(name: PrinterName, limitMs: number = this.#limitFor(name)): Promise<Capabilities | Refusal> {
     // Each answer has its own time: a copier that needs three seconds for one is not off.
-    const inTime = (): AbortSignal => this.#parts.clock.timeout(probeMs);
+    const inTime = (): AbortSignal => this.#parts.clock.timeout(limitMs);
     try {
       const told = await this.deviceFor(name).capabilities(inTime());
       await this.#look(name, inTime());
@@ -140,6 +142,10 @@ export class PrinterMonitor {
       this.#stands(unreachable(name, error));
       throw error;
     }
+  }
+
+  #limitFor(name: PrinterName): number {
+    return this.condition(name).state === "unreachable" ? probeMs : wakeMs;
   }
 
   /** Prints the calibration pages while the printer is left alone. */
@@ -219,7 +225,7 @@ export class PrinterMonitor {
     try {
       const probedAt = this.#probedAt.get(name) ?? Number.NEGATIVE_INFINITY;
       if (capabilities && this.#parts.clock.monotonic() - probedAt < probeAgainMs)
-        await this.#look(name, this.#parts.clock.timeout(probeMs));
+        await this.#look(name, this.#parts.clock.timeout(this.#limitFor(name)));
       else await this.probe(name);
     } catch (error) {
       if (this.#conditions.get(name)?.state !== "unreachable") this.#parts.log.warn("printer does not answer", { printer: name, error });

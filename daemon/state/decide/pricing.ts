@@ -4,6 +4,7 @@ import { defined } from "../../domain/defined.ts";
 import type { Money } from "../../domain/money.ts";
 import { judgeRight, keepsColor } from "../../domain/right.ts";
 import { type Engine, wayToPrint } from "../../domain/conversion.ts";
+import { trustedCapabilities } from "../../domain/format-support.ts";
 import { type DocumentFormat, type PackedFacts, printedAs, type Ticket } from "../../domain/document.ts";
 import type { PrinterName } from "../../domain/ids.ts";
 import { atLeast, type Job } from "../../domain/job.ts";
@@ -63,8 +64,8 @@ export function priceRelease(
   const profile = view.get(keys.price(printer.price));
   if (!profile) return refuse("no-such-thing", { kind: "price", name: printer.price });
   const prices = freeFor(view, payer, printer) ?? pricesFor(profile, view.at, payer?.groups);
-  const waysTo = (ticket: Ticket, { capabilities }: Printer = printer): ReturnType<typeof wayToPrint> =>
-    wayToPrint(ticket, facts, printedAs(format), capabilities, engines);
+  const waysTo = (ticket: Ticket, at: Printer = printer): ReturnType<typeof wayToPrint> =>
+    wayToPrint(ticket, facts, printedAs(format), trustedCapabilities(at), engines);
   const priced = (ticket: Ticket): Quote => {
     const way = waysTo(ticket);
     return quote(facts, "lacks" in way ? ticket : way.ticket, prices);

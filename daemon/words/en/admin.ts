@@ -76,6 +76,8 @@ export const admin = {
   "admin.printer.passes-on": "CUPS doesn't count printed pages",
   "admin.printer.counts-nothing": "no page counter: people pay for the pages they sent",
   "admin.printer.uncalibrated": "not calibrated yet",
+  "admin.printer.copies": "Copies",
+  "admin.printer.copies.by-box": "made by the box",
   "admin.printer.counts": "Page counting",
   "admin.printer.can": "Prints",
   "admin.printer.asked": "Last answer",

@@ -34,6 +34,8 @@ export const box = {
   "doctor.printer-stopped.remedy": "Check the printer.",
   "doctor.printer-never-asked": "{name} has never answered.",
   "doctor.printer-never-asked.remedy": "Turn it on, then: quoin printer add {name} --uri {uri}",
+  "doctor.printer-copies-unproven": "{name} may have printed one copy where several were charged.",
+  "doctor.printer-copies-unproven.remedy": "The box now makes its copies. To check the printer: quoin printer calibrate {name}",
   "doctor.printer-uncalibrated": "{name} isn't calibrated.",
   "doctor.printer-uncalibrated.remedy": "Put paper in, then: quoin printer calibrate {name}",
   "doctor.printer-snmp": "{name} doesn't report all its details: {reason}.",

@@ -78,6 +78,8 @@ export const admin: Translation<typeof source> = {
   "admin.printer.passes-on": "CUPS ne compte pas les pages sorties",
   "admin.printer.counts-nothing": "pas de compteur : on paie les pages envoyées",
   "admin.printer.uncalibrated": "à étalonner",
+  "admin.printer.copies": "Exemplaires",
+  "admin.printer.copies.by-box": "produits par le boîtier",
   "admin.printer.counts": "Comptage des pages",
   "admin.printer.can": "Imprime",
   "admin.printer.asked": "Dernière réponse",

@@ -36,6 +36,9 @@ export const box: Translation<typeof source> = {
   "doctor.printer-stopped.remedy": "Allez voir l'imprimante.",
   "doctor.printer-never-asked": "{name} n'a jamais répondu.",
   "doctor.printer-never-asked.remedy": "Allumez-la, puis : quoin printer add {name} --uri {uri}",
+  "doctor.printer-copies-unproven": "{name} a peut-être imprimé un seul exemplaire quand plusieurs étaient débités.",
+  "doctor.printer-copies-unproven.remedy":
+    "Le boîtier produit désormais ses exemplaires. Pour la vérifier : quoin printer calibrate {name}",
   "doctor.printer-uncalibrated": "{name} n'est pas étalonnée.",
   "doctor.printer-uncalibrated.remedy": "Mettez du papier, puis : quoin printer calibrate {name}",
   "doctor.printer-snmp": "{name} ne donne pas tous ses détails : {reason}.",

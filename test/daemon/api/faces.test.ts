@@ -89,6 +89,12 @@ test("findings name what needs hands, and end when it is put right", async () =>
     findings.map((one: { code: string; subject?: string }) => `${one.code} ${one.subject ?? ""}`.trim()),
     ["price-missing hall", "printer-never-asked attic", "printer-stopped hall", "printer-uncalibrated hall", "printer-without-queue attic"],
   );
+  const evidence = { perCopy: true, countsBlankBacks: false, calibratedAt: 1 };
+  const report = { name: "report-printer", by: { kind: "box", name: "test" }, printer: "hall" as never } as const;
+  it.box.world.must({ ...report, evidence });
+  assert.ok((await codes()).includes("printer-copies-unproven"));
+  it.box.world.must({ ...report, evidence: { ...evidence, copiesProven: true } });
+  assert.ok(!(await codes()).includes("printer-copies-unproven"));
   it.box.conditions.set("hall", { name: "hall", state: "unreachable", reasons: ["certificate-changed"] });
   assert.ok((await codes()).includes("printer-certificate"));
   assert.ok(!(await codes()).includes("printer-unreachable"));

@@ -42,11 +42,11 @@ test("a printer that can do it is asked to, and gets what came", () => {
   assert.deepEqual(ask(ticket, all), { ticket, told: ticket, format: "application/pdf" });
 });
 
-test("a printer without PDF gets the first it takes of what is made here; paper, sides and copies stay its own", () => {
+test("a printer without PDF gets the first it takes of what is made here; paper and sides stay its own", () => {
   const { making, told, ticket } = made({ copies: 2, sides: "two-sided-long-edge", pageRanges: [[2, 3]] }, pwgOnly);
-  assert.deepEqual([making.target, making.impressions, making.copies, making.sides], ["image/pwg-raster", 2, 1, "two-sided-long-edge"]);
+  assert.deepEqual([making.target, making.impressions, making.copies, making.sides], ["image/pwg-raster", 4, 2, "two-sided-long-edge"]);
   assert.deepEqual(making.sheet?.map(Math.round), [595, 842]);
-  assert.deepEqual(told, { ...plainTicket, copies: 2, sides: "two-sided-long-edge" }, "the range is in the document by now");
+  assert.deepEqual(told, { ...plainTicket, sides: "two-sided-long-edge" }, "range and copies are in the document by now");
   assert.deepEqual(ticket.pageRanges, [[2, 3]], "and is paid for as a range");
   assert.equal(made({}, { ...all, formats: ["image/jpeg", "application/vnd.hp-pclxl"] }).format, "application/vnd.hp-pclxl");
 });
@@ -68,7 +68,7 @@ test("grey that the printer cannot be told is made, priced and never told twice"
 });
 
 test("several pages on a side are laid out here only for a printer that cannot, and counted as they come out", () => {
-  const own = made({ numberUp: 2 }, pwgOnly).making;
+  const own = made({ numberUp: 2 }, { ...all, formats: ["application/postscript"] }).making;
   assert.deepEqual([own.layout, own.impressions], [undefined, 3], "it gets three pages, and puts two on a side");
   const { making, told } = made(
     {
@@ -140,7 +140,11 @@ test("copies follow each other in the document only where each begins on a new s
   const stapler: Capabilities = { ...single, finishings: { staple: 4 } };
   assert.deepEqual(severally({ copies: 3, finishing: "staple" }, stapler), [undefined, 3], "one staple would hold all three");
   assert.deepEqual(severally({ copies: 999 }, single, pages("a".repeat(50))), [undefined, 999], "50 000 sides in one document");
-  assert.deepEqual(severally({ copies: 30 }, { ...pwgOnly, copies: 10 }), [1, 30], "also of what is made for it");
+  assert.deepEqual(
+    severally({ copies: 30 }, { ...all, formats: ["application/postscript"], copies: 10 }),
+    [1, 30],
+    "also of what is made for it",
+  );
 });
 
 test("without an engine, and for what no document can make up for, the printer lacks what it lacks", () => {
@@ -165,7 +169,7 @@ test("a picture becomes a PDF without Ghostscript, and brings its own copies and
   const made = way(all, ["rasters"]);
   assert.ok("told" in made && made.making);
   assert.deepEqual([made.format, made.told.copies, made.told.sides], ["application/pdf", 6, "two-sided-long-edge"]);
-  assert.deepEqual(way({ ...all, copies: 5 }, ["rasters", "ghostscript"]), { lacks: ["document-format"] }, "six copies of it");
+  assert.partialDeepStrictEqual(way({ ...all, copies: 1 }, ["rasters"]), { making: { copies: 1 }, told: { copies: 6 } }, "six jobs");
   assert.deepEqual(way({ ...all, pageRanges: false }, ["rasters"], { pageRanges: [[1, 1]] }), {
     lacks: ["document-format", "page-ranges"],
   });

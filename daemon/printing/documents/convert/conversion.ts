@@ -1,6 +1,7 @@
 // Converts a document for a printer that does not take its format, whole and checked before a byte of it is sent.
-import type { ConversionOrder } from "../../../domain/conversion.ts";
+import { type ConversionOrder, isRasterRewrite } from "../../../domain/conversion.ts";
 import type { DocumentFormat } from "../../../domain/document.ts";
+import { isRaster, type RasterFormat } from "../../../domain/raster.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
 import { createBoundedQueue } from "../../../runtime/bounded-queue.ts";
 import type { Clock } from "../../../runtime/clock.ts";
@@ -13,14 +14,22 @@ import { liesAcross, type GhostscriptRun, runsFor } from "./ghostscript.ts";
 import { input, runGhostscript } from "./ghostscript-run.ts";
 import { orderPcl5, type PclOrder } from "./order-pcl5.ts";
 import { orderPclXl } from "./order-pclxl.ts";
+import { rasterCopies } from "./raster-copies.ts";
+import { rewriteRaster } from "./rewrite-raster.ts";
 import { Scratch } from "./scratch.ts";
 
 export interface Original {
+  /** Absent: PDF. */
+  readonly format?: string;
   readonly document: () => AsyncIterable<Uint8Array>;
 }
 
 /** Converted document; may be read more than once until it is closed. */
-export type ConvertedDocument = Pick<Scratch, "bytes" | "read" | "close">;
+export interface ConvertedDocument {
+  readonly bytes: number;
+  read(): AsyncGenerator<Uint8Array>;
+  close(): Promise<void>;
+}
 
 export interface Conversion {
   /** Throws Fault engine-failed, disk-full or overloaded, what the document's stream throws, or the signal's reason. */
@@ -69,7 +78,8 @@ export function createConversion(parts: ConversionParts): Conversion {
   const closing = new AbortController();
   let machine: Promise<ConversionTools> | undefined;
 
-  const make = async (making: ConversionOrder, { document }: Original, signal: AbortSignal): Promise<ConvertedDocument> => {
+  /** Ghostscript's result; its last run is read while it draws. */
+  async function* draw(making: ConversionOrder, { document }: Original, signal: AbortSignal): AsyncGenerator<Uint8Array> {
     machine ??= parts.machine ? Promise.resolve(parts.machine) : findMachine();
     const { gs, sandbox } = await machine;
     if (gs === undefined) throw new Fault("engine-failed", "Ghostscript is gone", { retry: "later" });
@@ -83,13 +93,26 @@ export function createConversion(parts: ConversionParts): Conversion {
         held = await hold(run(each, before));
         before.close();
       }
-      return await keep(asOrdered(making, run(last, held)));
+      yield* asOrdered(making, run(last, held));
     } finally {
       held.close();
     }
+  }
+
+  const make = async (making: ConversionOrder, original: Original, signal: AbortSignal): Promise<ConvertedDocument> => {
+    const { target, copies, impressions, pageRanges: _, ...drawn } = making;
+    if (!isRaster(target)) return keep(draw(making, original, signal));
+    // One copy of a raster is kept, and repeated while it is sent.
+    const pageEnds: number[] = [];
+    const parts = { clock, signal, pageEnded: (offset: number) => void pageEnds.push(offset) };
+    const oneCopy = { ...making, copies: 1, impressions: impressions / copies };
+    const pages = isRasterRewrite(making, original.format ?? "")
+      ? rewriteRaster(original.document(), original.format as RasterFormat, making, parts)
+      : rewriteRaster(draw(oneCopy, original, signal), target, { ...drawn, target, copies, impressions }, parts);
+    return rasterCopies(await keep(pages), pageEnds, making);
   };
 
-  const keep = async (document: AsyncIterable<Uint8Array>): Promise<ConvertedDocument> => {
+  const keep = async (document: AsyncIterable<Uint8Array>): Promise<Scratch> => {
     const made = await Scratch.open(directory, random, { mostBytes: mostMadeBytes, keepFreeBytes });
     try {
       for await (const chunk of document) await made.write(chunk);

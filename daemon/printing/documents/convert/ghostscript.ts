@@ -2,8 +2,7 @@
 // runs it. Pages are fitted by PostScript's own rule (`-dPSFitPage`): with `-dPDFFitPage` Ghostscript 10.0 moves what is cut out of a
 // larger page, and a part of it is lost.
 import type { ConversionOrder, Target } from "../../../domain/conversion.ts";
-import type { SheetBack } from "../../../domain/printing.ts";
-import type { Sides } from "../../../domain/document.ts";
+import { backTransform, isRaster, upright } from "../../../domain/raster.ts";
 import { layoutLine } from "./layout.ts";
 
 /** Printed once for each side that is done, on the error output: what it makes is counted by it. */
@@ -33,7 +32,7 @@ const devices: Readonly<Record<Target, (making: ConversionOrder) => readonly str
     "ps2write",
     ...(gray ? ["-sColorConversionStrategy=Gray", "-sProcessColorModel=DeviceGray"] : []),
   ],
-  "application/PCLm": (making) => [making.gray ? "pclm8" : "pclm", resolution(making)],
+  "application/PCLm": (making) => [making.gray ? "pclm8" : "pclm", resolution(making), `-dStripHeight=${making.stripHeight ?? 16}`],
   // Colour in PCL 5 is a picture of 300 dpi that lies across the paper (see lyingSheet). Only ljet4d leaves the size of the paper unsaid on backs, which would begin a new sheet.
   "application/vnd.hp-PCL": ({ gray, sides }) => (gray ? [sides === "one-sided" ? "ljet4" : "ljet4d", finePcl] : ["cljet5pr", "-r300"]),
 };
@@ -97,35 +96,29 @@ const rangeArguments = ({ pageRanges }: ConversionOrder): string[] =>
   pageRanges ? [`-sPageList=${pageRanges.map(([from, to]) => `${from}-${to}`).join(",")}`] : [];
 
 function finalArguments(making: ConversionOrder, document: string): readonly string[] {
-  const { target, sheet, sides, back, copies } = making;
+  const { target, sheet, sides, copies } = making;
   const [device, ...options] = devices[target](making);
   return [
     ...[...common, `-sDEVICE=${device}`, ...options],
     `-dDuplex=${sides !== "one-sided"}`,
-    `-dTumble=${sides === "two-sided-short-edge"}`,
+    // With Tumble the device for PCLm turns backs by itself, whatever the printer wants.
+    `-dTumble=${sides === "two-sided-short-edge" && target !== "application/PCLm"}`,
     // The page is turned and shrunk to fit: what lies across comes out of a printer that takes upright sheets only.
     ...[
       ...(liesAcross(making) ? lyingSheet(making) : sheetArguments(making)),
       ...(sheet ? ["-dPSFitPage"] : []),
       ...rangeArguments(making),
     ],
-    ...["-c", `<< ${counting} ${liesAcross(making) ? whole : backs(sides, back)} >> setpagedevice`, "-f"],
+    ...["-c", `<< ${counting} ${liesAcross(making) ? whole : turnBacks(making)} >> setpagedevice`, "-f"],
     ...Array.from({ length: copies }, () => document),
   ];
 }
 
-/** Left to right and top to bottom of every second side: 1 as it is, -1 the other way round (PWG 5102.4, table 7). */
-const ways: Readonly<Record<SheetBack, Readonly<Record<Exclude<Sides, "one-sided">, readonly [number, number]>>>> = {
-  normal: { "two-sided-long-edge": [1, 1], "two-sided-short-edge": [1, 1] },
-  flipped: { "two-sided-long-edge": [1, -1], "two-sided-short-edge": [-1, 1] },
-  rotated: { "two-sided-long-edge": [-1, -1], "two-sided-short-edge": [1, 1] },
-  "manual-tumble": { "two-sided-long-edge": [1, 1], "two-sided-short-edge": [-1, -1] },
-};
-
-function backs(sides: Sides, back: SheetBack): string {
-  if (sides === "one-sided") return "";
-  const [across, down] = ways[back][sides];
-  if (across === 1 && down === 1) return "";
+/** Backs of PWG and Apple raster are turned afterwards, by `rewrite-raster.ts`. */
+function turnBacks({ target, sides, back }: ConversionOrder): string {
+  const transform = backTransform(back, sides);
+  if (isRaster(target) || transform === upright) return "";
+  const [across, down] = transform;
   // The edges are in the sheet's own dots, whichever way the page lies on it.
   const [right, bottom] = [across, down].map((way, i) => (way === 1 ? "0" : `currentpagedevice /HWSize get ${i} get`));
   const turned = `matrix currentmatrix [ ${across} 0 0 ${down} ${right} ${bottom} ] matrix concatmatrix setmatrix`;

@@ -69,14 +69,15 @@ export class Scratch {
     await this.#flush();
   }
 
-  async *read(): AsyncGenerator<Uint8Array> {
-    for (let index = 0, left = this.bytes; left > 0; index++) {
-      const length = Math.min(left, chunkBytes) + sealedChunkBytes - chunkBytes;
+  /** Reads the bytes from `start` to before `end`. */
+  async *read(start = 0, end = this.bytes): AsyncGenerator<Uint8Array> {
+    for (let index = Math.floor(start / chunkBytes); index * chunkBytes < end; index++) {
+      const offset = index * chunkBytes;
+      const length = Math.min(this.bytes - offset, chunkBytes) + sealedChunkBytes - chunkBytes;
       const sealed = await readUpTo(this.#file, index * sealedChunkBytes, length);
       const plain = openChunk(this.#key, index, sealed);
       if (!plain) throw new Fault("data-damaged", "what was made for a printer does not read back", { retry: "later" });
-      yield plain;
-      left -= plain.length;
+      yield plain.subarray(Math.max(0, start - offset), end - offset);
     }
   }
 

@@ -1,6 +1,7 @@
 // Converts test pages and calibration prints, which are PDFs, for printers that take none.
 import { type Engine, type PrintPlan, wayToPrint } from "../../../domain/conversion.ts";
 import type { PackedFacts } from "../../../domain/document.ts";
+import { forFormat, type FormatSupport } from "../../../domain/format-support.ts";
 import type { Capabilities } from "../../../domain/printing.ts";
 import type { PrinterDevice, PrintOrder } from "../../printers/drivers/contract.ts";
 import type { Conversion } from "./conversion.ts";
@@ -14,6 +15,9 @@ const factsOf = ({ expected }: Pick<PrintOrder, "expected">): PackedFacts => ({
   engine: "own",
 });
 
+/** A test page can ask for the copies that the printer makes of the format that it gets. */
+const supportOf = (able: Capabilities, format: string): FormatSupport => ({ copies: forFormat(able, format).copies });
+
 /** The device as one that takes PDF, where this box can make it one. */
 export function takingPdf(device: PrinterDevice, conversion: Pick<Conversion, "make">, engines: readonly Engine[]): PrinterDevice {
   const wayOf = ({ ticket, expected }: Pick<PrintOrder, "ticket" | "expected">, able: Capabilities): PrintPlan | undefined => {
@@ -26,7 +30,9 @@ export function takingPdf(device: PrinterDevice, conversion: Pick<Conversion, "m
       const able = await device.capabilities(signal);
       const ticket = { copies: 1, sides: "one-sided", color: "auto", numberUp: 1 } as const;
       const takes = wayOf({ ticket, expected: { impressions: 1, copies: 1, duplex: false } }, able);
-      return takes?.making ? { ...able, formats: [...able.formats, pdf] } : able;
+      return takes?.making
+        ? { ...able, formats: [...able.formats, pdf], byFormat: { ...able.byFormat, [pdf]: supportOf(able, takes.format) } }
+        : able;
     },
     async print(order, following) {
       const way = wayOf(order, await device.capabilities(following.signal));

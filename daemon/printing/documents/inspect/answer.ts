@@ -1,6 +1,6 @@
 // Checks an inspector's answer strictly: the inspector has read a stranger's document, which may have taken it over.
 import { defined } from "../../../domain/defined.ts";
-import { type DocumentFacts, mostCopies, type Page, type Sides, type SizeClass } from "../../../domain/document.ts";
+import { type DocumentFacts, mostCopies, type Page, type RasterFacts, type Sides, type SizeClass } from "../../../domain/document.ts";
 import { type DriverSettings, driverOptions, removedCommands } from "../../../domain/driver-file.ts";
 import { allFinishes } from "../../../domain/finishes.ts";
 import { isOptionName } from "../../../domain/print-options.ts";
@@ -52,11 +52,13 @@ function parseFound(value: unknown, mostPages: number): DocumentFacts | Refusal 
   if (typeof engine !== "string" || engine.length > longestEngine) return undefined;
   if (sidesInside !== undefined && !sides.has(sidesInside)) return undefined;
   if (mediaInside !== undefined && (typeof mediaInside !== "string" || paperOf(mediaInside) === undefined)) return undefined;
+  const raster = parseRaster(value.raster);
+  if (value.raster !== undefined && raster === undefined) return undefined;
   return {
     pages: pages.map(({ color, size }) => ({ color, size })),
     copiesInside: Number(copiesInside),
     ...(sidesInside === undefined ? {} : { sidesInside: sidesInside as Sides }),
-    ...defined({ mediaInside }),
+    ...defined({ mediaInside, raster }),
     ...(across === true ? { across } : {}),
     ...(isSize(odd) ? { odd } : {}),
     ...(estimated === true ? { estimated } : {}),
@@ -83,6 +85,25 @@ function parseDriver(value: Record<string, unknown>, pages: number): DriverSetti
     copiesIncluded: flag("copiesIncluded"),
     blankBackEvery: typeof length === "number" && length > 0 && length % 2 === 0 && pages % length === 0 ? length : undefined,
   });
+}
+
+const maxRasterTypes = 32;
+const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && Number(value) >= 1;
+const isRasterType = (value: unknown): value is string => typeof value === "string" && /^[a-z-]{1,16}_\d{1,2}$/.test(value);
+
+function parseRaster(value: unknown): RasterFacts | undefined {
+  if (!isObject(value)) return undefined;
+  const { dpi, types, copies, irregular, repeats } = value;
+  if (!Array.isArray(types) || types.length > maxRasterTypes || !types.every(isRasterType)) return undefined;
+  if (!isCount(copies) || !sides.has(value.sides)) return undefined;
+  return {
+    ...(isCount(dpi) ? { dpi } : {}),
+    types,
+    sides: value.sides as Sides,
+    copies,
+    ...(irregular === true ? { irregular } : {}),
+    ...(isCount(repeats) ? { repeats } : {}),
+  };
 }
 
 /** Facts of a refusal: numbers only, such as the page that is too large. */

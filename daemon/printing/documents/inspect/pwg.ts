@@ -1,9 +1,9 @@
 // Reads PWG raster, image/pwg-raster (PWG 5102.4): "RaS2", then for each page a big-endian header of 1796 bytes and its lines.
 import { type Refusal, refuse } from "../../../domain/refusal.ts";
 import {
+  type ColorSpace,
   createRasterDecoder,
   type Drawing,
-  type RasterColor,
   type RasterDecoder,
   type RasterDialect,
   type RasterLimits,
@@ -30,21 +30,27 @@ export const pwgOffsets = {
   bytesPerLine: 392,
   colorOrder: 396,
   colorSpace: 400,
+  numColors: 420,
+  totalPageCount: 452,
+  crossFeedTransform: 456,
+  feedTransform: 460,
+  imageBox: 464,
+  alternatePrimary: 480,
 } as const;
 
 /** The same bound as IPP's copies (domain mostCopies): a header with more is nonsense. */
 const mostCopiesInside = 999;
 
-/** 0 luminance, 1 rgb, 3 black, 4 cmy, 6 cmyk, 18 sgray, 19 srgb, 20 adobe rgb. */
-const colorSpaces = new Map<number, { color: RasterColor; samples: number }>([
-  [0, { color: "gray", samples: 1 }],
-  [1, { color: "rgb", samples: 3 }],
-  [3, { color: "gray", samples: 1 }],
-  [4, { color: "cmy", samples: 3 }],
-  [6, { color: "cmyk", samples: 4 }],
-  [18, { color: "gray", samples: 1 }],
-  [19, { color: "rgb", samples: 3 }],
-  [20, { color: "rgb", samples: 3 }],
+/** Colour spaces by their numbers in a page header. */
+export const pwgColorSpaces: ReadonlyMap<number, ColorSpace> = new Map([
+  [0, { name: "gray", color: "gray", samples: 1 }],
+  [1, { name: "rgb", color: "rgb", samples: 3 }],
+  [3, { name: "black", color: "gray", samples: 1 }],
+  [4, { name: "cmy", color: "cmy", samples: 3 }],
+  [6, { name: "cmyk", color: "cmyk", samples: 4 }],
+  [18, { name: "sgray", color: "gray", samples: 1 }],
+  [19, { name: "srgb", color: "rgb", samples: 3 }],
+  [20, { name: "adobe-rgb", color: "rgb", samples: 3 }],
 ]);
 
 /** Colour spaces of inks, in which 0 is white. */
@@ -60,10 +66,10 @@ const pwgDialect: RasterDialect = {
   fillsLines: false,
 };
 
-function readPage(header: Uint8Array): RasterPage | Refusal {
+function readPage(header: Uint8Array, isEven: boolean): RasterPage | Refusal {
   const view = new DataView(header.buffer, header.byteOffset, header.byteLength);
   const at = (offset: keyof typeof pwgOffsets): number => view.getUint32(pwgOffsets[offset]);
-  const space = colorSpaces.get(at("colorSpace"));
+  const space = pwgColorSpaces.get(at("colorSpace"));
   if (space === undefined) return refuse("document-unreadable", { colorSpace: at("colorSpace") });
   if (at("colorOrder") !== 0) return refuse("document-unreadable", { colorOrder: at("colorOrder") });
   const bits = at("bitsPerColor");
@@ -77,12 +83,17 @@ function readPage(header: Uint8Array): RasterPage | Refusal {
   const dpiX = at("resolutionX");
   const dpiY = at("resolutionY");
   const points = at("pageWidth") > 0 && at("pageHeight") > 0;
+  const direction = (field: "crossFeedTransform" | "feedTransform"): 1 | -1 => (view.getInt32(pwgOffsets[field]) === -1 ? -1 : 1);
+  const transform = [direction("crossFeedTransform"), direction("feedTransform")] as const;
+  // Some programs write the transform of backs into the headers of fronts, too.
+  const isTurned = isEven && at("duplex") !== 0 && transform.includes(-1);
   return {
     width,
     height: at("height"),
     dpiX,
     dpiY,
     color: space.color,
+    type: `${space.name}_${bits}`,
     bytesPerSample: bits === 16 ? 2 : 1,
     bits,
     isInk: inks.includes(at("colorSpace")),
@@ -91,5 +102,6 @@ function readPage(header: Uint8Array): RasterPage | Refusal {
     size: points ? [at("pageWidth"), at("pageHeight")] : [(width * 72) / dpiX, (at("height") * 72) / dpiY],
     sides: at("duplex") === 0 ? "one-sided" : at("tumble") === 0 ? "two-sided-long-edge" : "two-sided-short-edge",
     copies: Math.min(Math.max(1, at("numCopies")), mostCopiesInside),
+    ...(isTurned ? { transform } : {}),
   };
 }

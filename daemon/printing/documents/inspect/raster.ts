@@ -1,12 +1,22 @@
 // Decodes the pages that PWG raster and Apple raster share: run-length coded lines (PWG 5102.4 §4.4, the PackBits of CUPS raster). Decoded
 // as they stream; only coloured pixels are added up, in cells of one pixel at the inspection's resolution, so grey and white cost next to
 // nothing.
+import { crc32 } from "node:zlib";
 import type { DocumentFacts, Page, Sides } from "../../../domain/document.ts";
 import { OddSizes, type PaperSize } from "../../../domain/paper.ts";
+import type { Transform } from "../../../domain/raster.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { RasterSurvey } from "./raster-survey.ts";
 import type { ColorRule } from "./settings.ts";
 
 export type RasterColor = "gray" | "rgb" | "cmy" | "cmyk";
+
+export interface ColorSpace {
+  /** First part of IPP's keywords for its pixels. */
+  readonly name: string;
+  readonly color: RasterColor;
+  readonly samples: number;
+}
 
 export interface RasterPage {
   readonly width: number;
@@ -14,6 +24,8 @@ export interface RasterPage {
   readonly dpiX: number;
   readonly dpiY: number;
   readonly color: RasterColor;
+  /** IPP's keyword for its pixels, such as `srgb_8`. */
+  readonly type: string;
   readonly bytesPerSample: 1 | 2;
   /** Bits of one sample. */
   readonly bits: number;
@@ -26,6 +38,8 @@ export interface RasterPage {
   readonly size: PaperSize;
   readonly sides: Sides;
   readonly copies: number;
+  /** Direction of its pixels and lines; absent: upright. Only backs have one. */
+  readonly transform?: Transform;
 }
 
 export interface RasterDialect {
@@ -34,7 +48,7 @@ export interface RasterDialect {
   /** Undefined when it is one of ours. */
   readFile(header: Uint8Array): Refusal | undefined;
   readonly pageHeaderBytes: number;
-  readPage(header: Uint8Array): RasterPage | Refusal;
+  readPage(header: Uint8Array, isEven: boolean): RasterPage | Refusal;
   /** Code 128: Apple raster fills the line with white; PWG keeps it unused. */
   readonly fillsLines: boolean;
 }
@@ -50,8 +64,8 @@ export interface RasterDecoder {
 /** Thirteen metres at 600 dpi, sixteen bits, four colours: no line of a printable page is longer. */
 const longestLineBytes = 2_500_000;
 
-/** Takes the pixels of a page as they are decoded; by default they are looked at for colour. */
-export type Drawing = (page: RasterPage) => Cells;
+/** Takes the pixels of a page as they are decoded; by default they are looked at for colour. Undefined skips the page. */
+export type Drawing = (page: RasterPage, header: Uint8Array) => Cells | undefined;
 
 /** Creates a streaming decoder for one dialect of raster, which finds pages, their colour, copies and sides. */
 export function createRasterDecoder(dialect: RasterDialect, limits: RasterLimits, drawing?: Drawing): RasterDecoder {
@@ -60,21 +74,20 @@ export function createRasterDecoder(dialect: RasterDialect, limits: RasterLimits
   let lines: LineDecoder | undefined;
   let header: RasterPage | undefined;
   let refusal: Refusal | undefined;
-  let copies = 1;
-  let sides: Sides | undefined;
+  let checksum = 0;
+  const survey = new RasterSurvey();
   const pages: Page[] = [];
   const sizes = new OddSizes();
 
   const openPage = (bytes: Uint8Array): Refusal | undefined => {
     if (pages.length >= limits.mostPages) return refuse("document-too-large", { pages: pages.length + 1 });
-    const page = dialect.readPage(bytes);
+    const page = dialect.readPage(bytes, pages.length % 2 === 1);
     if (isRefusal(page)) return page;
     const absurd = checkPage(page, limits);
     if (absurd) return absurd;
     header = page;
-    copies = Math.max(copies, page.copies);
-    sides ??= page.sides;
-    const cells = drawing ? drawing(page) : page.color === "gray" ? undefined : createCells(page, limits);
+    checksum = 0;
+    const cells = drawing ? drawing(page, bytes) : page.color === "gray" ? undefined : createCells(page, limits);
     lines = createLineDecoder(page, dialect.fillsLines, cells);
     return undefined;
   };
@@ -93,10 +106,13 @@ export function createRasterDecoder(dialect: RasterDialect, limits: RasterLimits
         refusal = openPage(bytes.subarray(at, at + dialect.pageHeaderBytes));
         at += dialect.pageHeaderBytes;
       } else {
+        const from = at;
         at = lines.take(bytes, at);
+        if (at > from) checksum = crc32(bytes.subarray(from, at), checksum);
         if (lines.damaged) refusal = refuse("document-damaged", { page: pages.length + 1 });
         if (!lines.done) return at;
         pages.push({ color: lines.color(), size: sizes.classOf(...header.size) });
+        survey.add(header, checksum);
         lines = undefined;
       }
     }
@@ -113,7 +129,8 @@ export function createRasterDecoder(dialect: RasterDialect, limits: RasterLimits
       if (refusal) return refusal;
       if (!fileSeen || lines !== undefined || rest.length > 0) return refuse("document-damaged", { page: pages.length + 1 });
       if (pages.length === 0) return refuse("document-empty");
-      return { pages, ...sizes.facts, copiesInside: copies, ...(sides ? { sidesInside: sides } : {}), engine: dialect.engine };
+      const raster = survey.facts();
+      return { pages, ...sizes.facts, copiesInside: raster.copies, sidesInside: raster.sides, raster, engine: dialect.engine };
     },
   };
 }

@@ -3,9 +3,9 @@
 import type { Sides } from "../../../domain/document.ts";
 import { type Refusal, refuse } from "../../../domain/refusal.ts";
 import {
+  type ColorSpace,
   createRasterDecoder,
   type Drawing,
-  type RasterColor,
   type RasterDecoder,
   type RasterDialect,
   type RasterLimits,
@@ -17,15 +17,15 @@ export const createUrfDecoder = (limits: RasterLimits, drawing?: Drawing): Raste
 
 const magic = [0x55, 0x4e, 0x49, 0x52, 0x41, 0x53, 0x54, 0x00];
 
-/** 0 sgray, 1 srgb, 3 adobe rgb, 4 device white, 5 device rgb, 6 device cmyk, 7 device black. */
-const colorSpaces = new Map<number, { color: RasterColor; samples: number }>([
-  [0, { color: "gray", samples: 1 }],
-  [1, { color: "rgb", samples: 3 }],
-  [3, { color: "rgb", samples: 3 }],
-  [4, { color: "gray", samples: 1 }],
-  [5, { color: "rgb", samples: 3 }],
-  [6, { color: "cmyk", samples: 4 }],
-  [7, { color: "gray", samples: 1 }],
+/** Colour spaces by their numbers in a page header. */
+export const urfColorSpaces: ReadonlyMap<number, ColorSpace> = new Map([
+  [0, { name: "sgray", color: "gray", samples: 1 }],
+  [1, { name: "srgb", color: "rgb", samples: 3 }],
+  [3, { name: "adobe-rgb", color: "rgb", samples: 3 }],
+  [4, { name: "gray", color: "gray", samples: 1 }],
+  [5, { name: "rgb", color: "rgb", samples: 3 }],
+  [6, { name: "cmyk", color: "cmyk", samples: 4 }],
+  [7, { name: "black", color: "gray", samples: 1 }],
 ]);
 
 const urfDialect: RasterDialect = {
@@ -40,7 +40,7 @@ const urfDialect: RasterDialect = {
 function readPage(header: Uint8Array): RasterPage | Refusal {
   const view = new DataView(header.buffer, header.byteOffset, header.byteLength);
   const bitsPerPixel = view.getUint8(0);
-  const space = colorSpaces.get(view.getUint8(1));
+  const space = urfColorSpaces.get(view.getUint8(1));
   if (space === undefined) return refuse("document-unreadable", { colorSpace: view.getUint8(1) });
   const bits = bitsPerPixel / space.samples;
   if (bits !== 8 && bits !== 16) return refuse("document-unreadable", { bitsPerPixel });
@@ -53,6 +53,7 @@ function readPage(header: Uint8Array): RasterPage | Refusal {
     dpiX: dpi,
     dpiY: dpi,
     color: space.color,
+    type: `${space.name}_${bits}`,
     bytesPerSample: bits === 16 ? 2 : 1,
     bits,
     isInk: view.getUint8(1) >= 6,

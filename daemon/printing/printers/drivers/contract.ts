@@ -39,6 +39,10 @@ export interface PrintOrder {
   readonly accountingCode?: AccountingCode;
   readonly bytes: number;
   readonly expected: ExpectedPages;
+  /** The box has written every copy into the document. */
+  readonly repeated?: true;
+  /** The printer is asked for all copies at once, whatever is on record about it: calibration tests that. */
+  readonly inOneJob?: true;
   readonly document: () => AsyncIterable<Uint8Array>;
 }
 

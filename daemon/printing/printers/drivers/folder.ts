@@ -61,6 +61,7 @@ export function createFolderPrinter(directory: string, deps: FolderDeps): Printe
         colorModes: ["auto", "monochrome", "color"],
         numberUp: [1, 2, 4, 6, 9, 16],
         pageRanges: true,
+        byFormat: { "image/pwg-raster": { copies: mostCopies }, "image/urf": { copies: mostCopies } },
         askedAt: clock.now(),
       };
     },

@@ -4,11 +4,10 @@ import { createHash } from "node:crypto";
 import { defined } from "../../../domain/defined.ts";
 import type { ReservationId } from "../../../domain/ids.ts";
 import type { JobState } from "../../../domain/job.ts";
-import type { Capabilities, SheetBack } from "../../../domain/printing.ts";
+import type { Capabilities } from "../../../domain/printing.ts";
 import {
   boolean,
   booleanOf,
-  find,
   group,
   groupOf,
   groupsOf,
@@ -19,17 +18,17 @@ import {
   nameValue,
   numberOf,
   numbersOf,
-  rangesOf,
   textOf,
   textsOf,
   uri,
 } from "../../../ipp/protocol/build.ts";
 import { jobStates, operations, printerStates } from "../../../ipp/protocol/codes.ts";
-import { type Attribute, type Group, type Message, type Resolution, tags } from "../../../ipp/protocol/message.ts";
+import { type Attribute, type Group, type Message, tags } from "../../../ipp/protocol/message.ts";
 import { ippCodeAttributes } from "./accounting-code.ts";
 import type { PrinterStatus, PrintOrder } from "./contract.ts";
 import { optionAttributes, readLoadedTrays, readOptions } from "./ipp-options.ts";
 import { readPaperLevels, readSupplies, supplyWords } from "./ipp-supplies.ts";
+import { formatAttributes, rasterAttributes, readFormatSupport, readRasters, readUrfCopies } from "./ipp-formats.ts";
 import { cut, printable } from "./printer-text.ts";
 import { pricedAttributes, ticketAttributes } from "./ticket.ts";
 
@@ -86,25 +85,19 @@ export interface AnnouncedCapabilities extends Capabilities {
 const described: readonly [string, ...string[]] = [
   "operations-supported",
   "document-format-supported",
-  "copies-supported",
-  "sides-supported",
+  ...formatAttributes,
   "print-color-mode-supported",
-  "number-up-supported",
-  "page-ranges-supported",
   "media-supported",
   "media-default",
   "media-ready",
   "print-quality-supported",
   ...optionAttributes,
-  "pwg-raster-document-type-supported",
-  "pwg-raster-document-resolution-supported",
+  ...rasterAttributes,
   "color-supported",
   "printer-make-and-model",
   "printer-is-accepting-jobs",
   "printer-state-reasons",
   "cups-version",
-  "pwg-raster-document-sheet-back",
-  "urf-supported",
 ];
 
 const asking = (...names: readonly [string, ...string[]]): readonly Attribute[] => [keyword("requested-attributes", ...names)];
@@ -113,6 +106,9 @@ const jobWords = asking("job-id", "job-name", "job-state", "job-state-reasons", 
 /** Builds the Get-Printer-Attributes request for a printer's capabilities. */
 export const askPrinter = (asker: Requester): Message =>
   request(operations.getPrinterAttributes, asker, { operation: asking(...described) });
+/** Builds the Get-Printer-Attributes request for what a printer can do with one format. */
+export const askFormat = (asker: Requester, format: string): Message =>
+  request(operations.getPrinterAttributes, asker, { operation: [mime("document-format", format), ...asking(...formatAttributes)] });
 /** Builds the Get-Printer-Attributes request for a printer's state, loaded paper and supplies. */
 export const askStatus = (asker: Requester): Message =>
   request(operations.getPrinterAttributes, asker, {
@@ -202,29 +198,24 @@ const keywords = (from: Group | undefined, name: string, most: number): readonly
 export function readAnnounced(answer: Message, askedAt: number): AnnouncedCapabilities {
   const from = groupOf(answer, tags.printer);
   const modes = keywords(from, "print-color-mode-supported", mostModes);
-  const numberUp = [
-    ...numbersOf(from, "number-up-supported"),
-    ...rangesOf(from, "number-up-supported").flatMap(({ from: least, to }) => several(least, to)),
-  ];
+  const { copies = 1, duplex = false, numberUp, pageRanges } = readFormatSupport(from);
+  const server = isPrintServer(textOf(from, "cups-version")) ? { passesOn: true as const } : {};
   return {
     makeModel: cut(printable(textOf(from, "printer-make-and-model") ?? ""), 127),
     formats: keywords(from, "document-format-supported", mostKeywords),
     color: booleanOf(from, "color-supported") ?? modes.includes("color"),
-    duplex: keywords(from, "sides-supported", mostKeywords).includes("two-sided-long-edge"),
-    copies: [...rangesOf(from, "copies-supported").map(({ to }) => to), ...numbersOf(from, "copies-supported")].reduce(
-      (a, b) => Math.max(a, b),
-      1,
-    ),
+    duplex,
+    copies,
     media: keywords(from, "media-supported", mostKeywords),
     ...mediaInside(from),
     ...(modes.length === 0 ? {} : { colorModes: modes }),
-    ...(numberUp.length === 0 ? {} : { numberUp: numberUp.filter((each) => each >= 1).slice(0, 32) }),
-    ...(booleanOf(from, "page-ranges-supported") ? { pageRanges: true } : {}),
+    ...defined({ numberUp }),
+    ...(pageRanges ? { pageRanges } : {}),
     ...readQualities(from),
     ...readOptions(from),
-    ...readRaster(from),
-    ...readSheets(from),
-    ...(isPrintServer(textOf(from, "cups-version")) ? { passesOn: true } : {}),
+    ...readRasters(from),
+    ...readUrfCopies(from, { copies, ...server }),
+    ...server,
     askedAt,
     operations: numbersOf(from, "operations-supported"),
     accepting: (booleanOf(from, "printer-is-accepting-jobs") ?? true) && !isFull(from),
@@ -250,22 +241,6 @@ function readQualities(from: Group | undefined): Pick<Capabilities, "qualities">
   return qualities.length === 0 ? {} : { qualities };
 }
 
-/** A printer that stretches what it draws is none for pages. */
-function readRaster(from: Group | undefined): Pick<Capabilities, "raster"> {
-  const types = keywords(from, "pwg-raster-document-type-supported", mostModes);
-  const dpi = (find(from, "pwg-raster-document-resolution-supported")?.values ?? [])
-    .filter((each) => each.tag === tags.resolution)
-    .map((each) => each.value as Resolution)
-    .filter(({ x, y, units }) => x === y && units === 3 && x >= 72 && x <= 4_800)
-    .map(({ x }) => x)
-    .slice(0, mostModes);
-  return types.length === 0 || dpi.length === 0 ? {} : { raster: { types, dpi } };
-}
-
-/** number-up may be announced as a range (PWG 5100.3 §3.2); more than 16 pages on a side are not offered. */
-const several = (from: number, to: number): number[] =>
-  Array.from({ length: 16 }, (_, i) => i + 1).filter((each) => each >= from && each <= to);
-
 /** Reads a printer's status from its answer to {@link askStatus}; undefined: the printer did not say its state. */
 export function readStatus(answer: Message): PrinterStatus | undefined {
   const from = groupOf(answer, tags.printer);
@@ -276,23 +251,4 @@ export function readStatus(answer: Message): PrinterStatus | undefined {
   const reasons = keywords(from, "printer-state-reasons", mostReasons);
   const paper = { ...readPaperLevels(answer), ...defined({ mediaReady }), ...(loaded.length > 0 ? { loaded } : {}) };
   return state && { state, reasons, supplies: readSupplies(answer), ...paper };
-}
-
-/** Ways to turn the back of a sheet, in the order of Apple's DM1 to DM4. */
-const backs: readonly SheetBack[] = ["normal", "flipped", "rotated", "manual-tumble"];
-const [coarsestDpi, finestDpi, mostDpi] = [72, 4_800, 8];
-
-/** Reads how a printer wants the sheets of PWG raster (PWG 5102.4) and Apple raster. */
-function readSheets(from: Group | undefined): Pick<Capabilities, "urfDpi" | "backs"> {
-  const urf = textsOf(from, "urf-supported");
-  const told = textOf(from, "pwg-raster-document-sheet-back");
-  const [, mode] = /^DM([1-4])$/.exec(urf.find((each) => each.startsWith("DM")) ?? "") ?? [];
-  const [pwgBack, urfBack] = [backs.find((each) => each === told), mode === undefined ? undefined : backs[Number(mode) - 1]];
-  // RS300-600
-  const urfDpi = urf
-    .flatMap((each) => (/^RS\d+(-\d+)*$/.test(each) ? each.slice(2).split("-").map(Number) : []))
-    .filter((each) => each >= coarsestDpi && each <= finestDpi)
-    .slice(0, mostDpi);
-  const found = { ...(pwgBack ? { "image/pwg-raster": pwgBack } : {}), ...(urfBack ? { "image/urf": urfBack } : {}) };
-  return { ...(urfDpi.length > 0 ? { urfDpi } : {}), ...(pwgBack || urfBack ? { backs: found } : {}) };
 }

@@ -1,17 +1,21 @@
 // The driver for ipp: and ipps: printers. Creates the job before it sends a byte where the printer allows it, watches while it sends and
 // after, and turns every way a printer can fail into evidence, or into a fault while nothing was sent. Each call has a connection of its
 // own: a kept one that dies would leave open whether a request was carried out.
+import { makeable } from "../../../domain/conversion.ts";
 import type { Evidence } from "../../../domain/evidence.ts";
 import type { ReservationId } from "../../../domain/ids.ts";
 import { type Capabilities, lacking } from "../../../domain/printing.ts";
+import { groupOf } from "../../../ipp/protocol/build.ts";
 import { operations, statuses } from "../../../ipp/protocol/codes.ts";
-import type { Message } from "../../../ipp/protocol/message.ts";
+import { type Message, tags } from "../../../ipp/protocol/message.ts";
 import { isFault, type PrinterTrouble } from "../../../runtime/faults.ts";
 import type { JobWatcher, PrinterDevice, PrintOrder } from "./contract.ts";
 import { evidenceOf, isIncomplete, nothingSeen, type ReadingSummary, see } from "./ipp-evidence.ts";
+import { readFormatSupport, withFormatSupport } from "./ipp-formats.ts";
 import { failed, type IppDeps, Line, PrinterRefusal, RemoteJob } from "./ipp-line.ts";
 import {
   type AnnouncedCapabilities,
+  askFormat,
   askPrinter,
   createJob,
   leftAside,
@@ -26,11 +30,16 @@ import { cancelJobAndConfirm, lateCounters, type WatchResult, watchJob } from ".
 export function createIppPrinter(uri: string, deps: IppDeps): PrinterDevice {
   const line = new Line(uri, deps);
   return {
-    capabilities: async (signal) => capabilitiesOf(await announcedBy(line, signal)),
+    async capabilities(signal) {
+      const general = await announcedBy(line, signal);
+      const formats = sentFormats.flatMap((format) => general.formats.find((each) => each.toLowerCase() === format.toLowerCase()) ?? []);
+      return capabilitiesOf(await askAboutFormats(line, general, formats, signal));
+    },
     status: (signal) => line.status(signal),
     print: async (order, following) => {
       const unlessBusy = patience(line, following);
-      const announced = await unlessBusy(() => readyToTake(line, following.signal));
+      const general = await unlessBusy(() => readyToTake(line, following.signal));
+      const announced = await askAboutFormats(line, general, dependsOnFormat(order) ? [order.format] : [], following.signal);
       return proven(await print({ line, announced, following, unlessBusy }, order), announced);
     },
     async recall(reference, handle, following) {
@@ -66,6 +75,32 @@ async function announcedBy(line: Line, signal: AbortSignal): Promise<AnnouncedCa
   const announced = readAnnounced(await line.ask(askPrinter(line.asker("quoin")), signal), line.clock.now());
   if (!createsJobs(announced) && !announced.operations.includes(operations.printJob))
     throw failed("what answers there does not say that it prints", "never", "printer-cannot");
+  return announced;
+}
+
+/** Formats that a printer may get from the box. */
+const sentFormats: readonly string[] = [...makeable, "image/jpeg"];
+
+const dependsOnFormat = ({ ticket }: PrintOrder): boolean =>
+  ticket.copies > 1 || ticket.sides !== "one-sided" || ticket.numberUp > 1 || ticket.pageRanges !== undefined;
+
+/** Narrows a printer's general answer by its answers about single formats. The general one stands where it refuses the question or is silent. */
+async function askAboutFormats(
+  line: Line,
+  general: AnnouncedCapabilities,
+  formats: readonly string[],
+  signal: AbortSignal,
+): Promise<AnnouncedCapabilities> {
+  let announced = general;
+  for (const format of formats) {
+    try {
+      const response = await line.ask(askFormat(line.asker("quoin"), format), signal);
+      announced = withFormatSupport(announced, format, readFormatSupport(groupOf(response, tags.printer)));
+    } catch (error) {
+      if (!isFault(error, "printer-failed")) throw error;
+      if (!(error instanceof PrinterRefusal)) break;
+    }
+  }
   return announced;
 }
 

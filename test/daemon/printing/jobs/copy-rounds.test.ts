@@ -31,7 +31,7 @@ for (const [name, quirks, perCopy] of [
   ["nothing", { counts: "none" }, false],
 ] as const)
   test(`ten copies at a printer that makes four and counts ${name}: three jobs, and thirty sides are paid`, async (t) => {
-    const profile = { perCopy, countsBlankBacks: false, calibratedAt: 1 };
+    const profile = { perCopy, copiesProven: true, countsBlankBacks: false, calibratedAt: 1 } as const;
     const { printer, device, record } = await stage(t, { quirks }, profile);
     const [order, following] = [ten(), follow()];
     const evidence = await device.print(order, following);
@@ -91,6 +91,41 @@ test("after a restart the jobs that were sent are told together, and the rest is
     ],
   );
   assert.equal(printer.jobs.length, 3);
+});
+
+test("a printer whose former calibration counted one copy of two gets a job for each, and is charged for each", async (t) => {
+  const { printer, device, record } = await stage(t, { ignoresCopies: true }, { perCopy: true, countsBlankBacks: false, calibratedAt: 1 });
+  const order = orderOf(9, { ticket: { copies: 3 } });
+  const verdict = judge(await device.print(order, follow()), order.expected, record.evidence);
+  assert.deepEqual([printer.jobs.length, printer.paper.length, verdict], [3, 9, { impressions: 9, verified: true, none: false }]);
+});
+
+test("copies that are in the document are not multiplied for a printer that counts one copy", async (t) => {
+  const profile = { perCopy: true, copiesProven: true, countsBlankBacks: false, calibratedAt: 1 } as const;
+  for (const [pages, verdict] of [
+    [6, { impressions: 6, verified: true, none: false }],
+    [4, { impressions: 4, verified: true, none: false, review: "fewer-than-sent" }],
+    [5, { impressions: 5, verified: false, none: false }],
+  ] as const) {
+    const { device } = await stage(t, { pages, quirks: { counts: "copy" } }, profile);
+    const order = { ...orderOf(6), repeated: true, expected: { impressions: 6, copies: 2, duplex: false } } as const;
+    assert.deepEqual(judge(await device.print(order, follow()), order.expected, profile), verdict);
+  }
+});
+
+test("at a printer without Create-Job a job that never arrived is not taken for the one before it", async (t) => {
+  const { printer, device } = await stage(t, { createsJobs: false });
+  const order = ten();
+  const following = follow();
+  const evidence = await device.print(order, {
+    ...following,
+    started: async (handle) => {
+      await following.started(handle);
+      if (following.handles.length === 2) printer.refuse(0x0002, 0x0401, 1);
+    },
+  });
+  const recalled = await device.recall(order.reference, following.handles[1], follow());
+  assert.deepEqual([printer.paper.length, evidence.impressions, recalled.impressions], [12, 12, 12]);
 });
 
 test("as many copies as it makes are one job, as ever", async (t) => {

@@ -17,19 +17,21 @@ const counted = (impressions: number | undefined, final: Evidence["final"] = "co
 });
 const total = { perCopy: false, countsBlankBacks: false };
 
+const single = { ...total, singleCopies: true } as const;
+
 const table: readonly [impressions: number | undefined, copies: number, duplex: boolean, derived: ReturnType<typeof deriveProfile>][] = [
   [6, 2, true, total],
-  [3, 2, true, { perCopy: true, countsBlankBacks: false }],
+  [3, 2, true, single],
   [8, 2, true, { perCopy: false, countsBlankBacks: true }],
   [4, 2, true, "ambiguous"],
-  [2, 2, true, "counts-in-no-known-way"],
+  [2, 2, true, { ...single, inSheets: true }],
   [9, 3, true, total],
-  [3, 3, true, { perCopy: true, countsBlankBacks: false }],
+  [3, 3, true, single],
   [12, 3, true, { perCopy: false, countsBlankBacks: true }],
-  [4, 3, true, { perCopy: true, countsBlankBacks: true }],
+  [4, 3, true, { ...single, countsBlankBacks: true }],
   [6, 3, true, { ...total, inSheets: true }],
   [6, 2, false, total],
-  [3, 2, false, { perCopy: true, countsBlankBacks: false }],
+  [3, 2, false, single],
   [4, 2, false, "counts-in-no-known-way"],
   [3, 1, true, total],
   [3, 1, false, total],
@@ -49,7 +51,8 @@ for (const [impressions, copies, duplex, derived] of table) {
 test("of one that counts its sheets and no sides, these are enough", () => {
   const evidence: Evidence = { source: "ipp", final: "completed", sent: true, sheets: 4 };
   assert.deepEqual(deriveProfile(evidence, { copies: 2, duplex: true }), total);
-  assert.equal(deriveProfile({ ...evidence, sheets: 2 }, { copies: 2, duplex: true }), "nothing-counted");
+  assert.deepEqual(deriveProfile({ ...evidence, sheets: 2 }, { copies: 2, duplex: true }), single);
+  assert.equal(deriveProfile({ ...evidence, sheets: 3 }, { copies: 2, duplex: true }), "nothing-counted");
 });
 
 test("the test page is a PDF of three pages and less than a kilobyte", () => {
@@ -72,9 +75,9 @@ async function calibrated(
 
 const printers: readonly [quirks: Quirks, profile: Partial<Calibration["profile"]>, prints: number][] = [
   [{}, total, 1],
-  [{ counts: "copy" }, { perCopy: true, countsBlankBacks: false }, 1],
+  [{ counts: "copy" }, { perCopy: true, copiesProven: true, countsBlankBacks: false }, 1],
   [{ countsBlankBacks: true }, { perCopy: false, countsBlankBacks: true }, 1],
-  [{ counts: "copy", countsBlankBacks: true }, { perCopy: true, countsBlankBacks: true }, 2],
+  [{ counts: "copy", countsBlankBacks: true }, { perCopy: true, copiesProven: true, countsBlankBacks: true }, 2],
   [{ counts: "sheets" }, { ...total, inSheets: true }, 2],
 ];
 for (const [quirks, profile, prints] of printers) {
@@ -97,6 +100,12 @@ for (const [quirks, profile, prints] of printers) {
     assert.ok(calibratedAt > 0);
   });
 }
+
+test("a printer that puts out one copy of two is not taken for one that counts one copy", async () => {
+  const { printer, calibration } = await calibrated({ ignoresCopies: true });
+  assert.equal(printer.paper.length, 3);
+  assert.partialDeepStrictEqual(calibration.profile, single);
+});
 
 test("a printer that counts nothing, or too many, stays uncalibrated", async () => {
   const why = async (quirks: Quirks) => (await calibrated({ quirks })).calibration;

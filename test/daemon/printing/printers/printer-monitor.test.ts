@@ -17,11 +17,12 @@ import { openTrust } from "../../../../daemon/printing/printers/drivers/trust.ts
 import { readerOf, type SnmpPasswords, type SnmpUser, snmpUser } from "../../../../daemon/printing/printers/snmp/user.ts";
 import { Releases } from "../../../../daemon/printing/jobs/release.ts";
 import { keys } from "../../../../daemon/state/keys.ts";
-import { integer, keyword, nameValue } from "../../../../daemon/ipp/protocol/build.ts";
+import { integer, keyword, nameValue, range } from "../../../../daemon/ipp/protocol/build.ts";
 import { type Clock, systemClock } from "../../../../daemon/runtime/clock.ts";
 import { systemRandom } from "../../../../daemon/runtime/random.ts";
 import { sentence } from "../../../../daemon/words/refusals.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
+import { ManualClock } from "../../../fakes/clock.ts";
 import { type FakePrinterOptions, startFakePrinter } from "../../../fakes/printer.ts";
 import { startSnmpAgent } from "../../../fakes/snmp-agent.ts";
 import { needs } from "../../../setup/tools.ts";
@@ -106,6 +107,31 @@ test("a copier that takes its time for each answer is not told as one that is of
   });
   assert.ok(!isRefusal(await monitor.probe(hall)));
   assert.equal(monitor.condition(hall).state, "idle");
+});
+
+test("a sleeping printer that needs 18 s for its first answer is added", async (t) => {
+  const clock = new ManualClock();
+  const { monitor } = await stage(t, await printerAt(t, {}), undefined, { clock: { ...systemClock, timeout: (ms) => clock.timeout(ms) } });
+  const probed = monitor.probeAnew(hall);
+  const device = monitor.deviceFor(hall);
+  const capabilities = device.capabilities.bind(device);
+  t.mock.method(device, "capabilities", async (signal: AbortSignal) => {
+    await clock.advance(18_000);
+    return capabilities(signal);
+  });
+  assert.partialDeepStrictEqual(await probed, { makeModel: "Quoin Fake Printer" });
+  assert.equal(clock.monotonic(), 18_000);
+});
+
+test("a printer on record from before is asked about each format in the first round", async (t) => {
+  const byFormat = { "image/jpeg": [range("copies-supported", 1, 1), keyword("sides-supported", "one-sided")] };
+  const { monitor, world } = await stage(t, await printerAt(t, { urf: ["CP1", "RS600", "W8-16", "SRGB24", "DM3"], byFormat }));
+  const former = { makeModel: "Quoin Fake Printer", formats: ["image/urf"], color: true, duplex: true, copies: 99, media: [], askedAt: 1 };
+  world.must({ name: "report-printer", by: { kind: "box", name: box }, printer: hall, capabilities: former });
+  await monitor.round();
+  const { capabilities } = world.get(keys.printer(hall)) as Printer;
+  assert.deepEqual(capabilities?.byFormat, { "image/jpeg": { copies: 1, duplex: false } });
+  assert.deepEqual([capabilities.urfDpi, capabilities.urfTypes], [[600], ["sgray_8", "sgray_16", "srgb_8"]]);
 });
 
 test("calibrating a printer that takes no PDF says that", async (t) => {

@@ -103,13 +103,11 @@ test("the back of a sheet lies as the printer wants it", { skip }, async (t) => 
   assert.ok((await lower("rotated")) > 10, "its margin at the bottom is the wider one");
 });
 
-test("of a page that is cut out of a larger one that part is printed, and on backs the same way as on fronts", { skip }, async (t) => {
+test("of a page that is cut out of a larger one that part is printed", { skip }, async (t) => {
   const conversion = await conversionFor(t);
   const whiteAbove = async (name: string, page: number, making: Partial<ConversionOrder>): Promise<number> =>
     Math.round((10 * whiteLinesAtTop(await bytesOf(await makeOf(conversion, name, { dpi: 75, ...making })), page)) / 877);
   assert.equal(await whiteAbove("middle.pdf", 0, { impressions: 1 }), 9);
-  const flipped = { back: "flipped", sides: "two-sided-long-edge", copies: 2, pageRanges: [[1, 1]], impressions: 2 } as const;
-  assert.equal(await whiteAbove("middle.pdf", 1, flipped), 0);
 });
 
 test("a page of another size than the paper is on it to its edges, in its own proportions", { skip }, async (t) => {

@@ -80,11 +80,7 @@ test("two copies in the document and two of its client are two; what the client 
   assert.deepEqual(asked({ copies: 2 }, { copiesInside: 5, sidesInside: long }), [2, long, 1]);
   assert.deepEqual(asked({}, { copiesInside: 5 }), [5, "one-sided", 1]);
   assert.deepEqual(asked({ sides: short }, { sidesInside: long }), [1, short, 1]);
-  assert.deepEqual(
-    asked({ copies: 2 }, { copiesInside: 3, sidesInside: long }, "image/pwg-raster"),
-    [2, "one-sided", 3],
-    "a raster is as it was drawn",
-  );
+  assert.deepEqual(asked({ copies: 3 }, { copiesInside: 3, sidesInside: long }, "image/pwg-raster"), [3, long, 1], "NumCopies of a raster");
 });
 
 test("paper that PJL names is the job's, unless its client named another; PCL goes on naming its own", () => {

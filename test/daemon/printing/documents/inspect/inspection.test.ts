@@ -172,7 +172,7 @@ test("forty documents at once, good and bad, each get their own answer", async (
   for (const [i, found] of answers.entries()) {
     const expected = made[i % made.length];
     if (isRefusal(found)) assert.equal(found.refused, expected?.refused);
-    else assert.deepEqual({ ...found, engine: "any" }, expected?.facts);
+    else assert.deepEqual({ ...found, raster: undefined, engine: "any" }, { ...expected?.facts, raster: undefined });
   }
   assert.ok(inspection.inspectors().length <= 2);
 });

@@ -25,10 +25,12 @@ test("the same is found however the bytes are cut", async () => {
   ] as const) {
     const made = await fixture(name);
     const bytes = readFileSync(made.path);
+    const { raster } = decode(make(inspectDefaults), bytes) as DocumentFacts;
     fc.assert(
       fc.property(fc.array(fc.integer({ min: 0, max: bytes.length }), { maxLength: 40 }), (cuts) => {
         assert.deepEqual(decode(make(inspectDefaults), bytes, cuts).valueOf(), {
           ...made.facts,
+          raster,
           engine: name.endsWith("pwg") ? "pwg-raster" : "urf",
         });
       }),
@@ -110,8 +112,28 @@ test("sizes, sides and copies come from the header", async () => {
     pages: [{ color: false, size: "a3" }],
     copiesInside: 3,
     sidesInside: "two-sided-short-edge",
+    raster: { dpi: 100, types: ["sgray_8"], sides: "two-sided-short-edge", copies: 3 },
     engine: "pwg-raster",
   });
+});
+
+test("copies that a client drew into a raster are counted, collated or not", () => {
+  const repeats = (pages: string, duplex?: "long"): number | undefined => {
+    const page = (letter: string): RasterPageToWrite => ({
+      width: 8,
+      height: 8,
+      dpi: 72,
+      kind: "sgray",
+      ...(duplex ? { duplex } : {}),
+      pixel: () => [letter.charCodeAt(0)],
+    });
+    return (decode(createUrfDecoder(inspectDefaults), urfFile([...pages].map(page))) as DocumentFacts).raster?.repeats;
+  };
+  assert.deepEqual([repeats("aaa"), repeats("abcabc"), repeats("aaabbb"), repeats("ababcdcd", "long")], [3, 2, 3, 2]);
+  assert.deepEqual(
+    [repeats("a"), repeats("abca"), repeats("aabbb"), repeats("aabb", "long")],
+    [undefined, undefined, undefined, undefined],
+  );
 });
 
 test("a page header that contradicts itself is refused, whatever it says", () => {

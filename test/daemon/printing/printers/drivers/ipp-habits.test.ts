@@ -25,7 +25,8 @@ for (const [major, minor] of [[1, 1] as const, [1, 0] as const])
     test(`a printer that speaks IPP/${major}.${minor} only, and ${how}, is asked in its own version from then on`, async (t) => {
       const { printer, device } = await start(t, { speaks: [major, minor], toOthers, createsJobs: minor === 1 });
       assert.equal((await device.capabilities(inAll())).makeModel, "Quoin Fake Printer");
-      const tries = minor === 1 ? 2 : 3;
+      const formats = 4;
+      const tries = (minor === 1 ? 2 : 3) + formats;
       assert.deepEqual(
         printer.asked,
         Array.from({ length: tries }, () => operations.getPrinterAttributes),

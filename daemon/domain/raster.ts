@@ -1,0 +1,95 @@
+// The rasters that a printer takes, and whether a client's raster is one of them. Covers PWG raster (PWG 5102.4), Apple raster and PCLm.
+import type { RasterFacts, Sides } from "./document.ts";
+import type { Capabilities, SheetBack } from "./printing.ts";
+
+/** The two formats that the box reads and writes itself. */
+export type RasterFormat = "image/pwg-raster" | "image/urf";
+
+export const isRaster = (format: string): format is RasterFormat => format === "image/pwg-raster" || format === "image/urf";
+
+/** Pixel types that the box writes, by IPP's keywords. */
+export type RasterType = "sgray_8" | "black_8" | "black_1" | "srgb_8" | "rgb_8" | "adobe-rgb_8";
+
+/** Both lists have the best type first. */
+const colorTypes: readonly RasterType[] = ["srgb_8", "rgb_8", "adobe-rgb_8"];
+const grayTypes: readonly RasterType[] = ["sgray_8", "black_8", ...colorTypes, "black_1"];
+
+/** Says whether pixels of this type can have colour. */
+export const isColorType = (type: string): boolean => !/^(s?gray|black)_/.test(type);
+
+/** What a printer announces for one format. An empty list, or an absent `back`, means that it did not say. */
+interface RasterSupport {
+  readonly types: readonly string[];
+  readonly dpi: readonly number[];
+  readonly back: SheetBack | undefined;
+}
+
+function supportFor(format: string, printer: Capabilities): RasterSupport {
+  const back = printer.backs?.[format as RasterFormat];
+  if (format === "image/urf") return { types: printer.urfTypes ?? [], dpi: printer.urfDpi ?? [], back };
+  if (format === "application/PCLm") return { types: [], dpi: printer.pclm?.dpi ?? [], back };
+  // Older records have the types in the printer's own capitals.
+  const types = printer.raster?.types.map((type) => type.toLowerCase()) ?? [];
+  return { types, dpi: printer.raster?.dpi ?? printer.urfDpi ?? [], back };
+}
+
+/** Chooses the pixel type for a printer; undefined where it takes none that the box can write. */
+export function chooseType(format: RasterFormat, printer: Capabilities, isGray: boolean): RasterType | undefined {
+  const { types } = supportFor(format, printer);
+  return (isGray ? grayTypes : colorTypes).find((type) => types.length === 0 || types.includes(type));
+}
+
+/** Text needs this resolution; twice as much takes four times the time and space. */
+const textDpi = 300;
+
+/** Chooses the resolution for a printer. A raster of `sourceDpi` keeps it if it can, and else gets a whole multiple, which loses nothing. */
+export function chooseDpi(format: string, printer: Capabilities, sourceDpi?: number): number {
+  const ascending = supportFor(format, printer).dpi.toSorted((a, b) => a - b);
+  if (ascending.length === 0) return sourceDpi ?? textDpi;
+  const multiple = sourceDpi === undefined ? undefined : ascending.find((dpi) => dpi % sourceDpi === 0);
+  return multiple ?? ascending.find((dpi) => dpi >= textDpi) ?? (ascending.at(-1) as number);
+}
+
+/** Returns how a printer wants backs. One that names it for Apple raster only turns its paper the same way for other formats. */
+export const sheetBackFor = (format: string, printer: Capabilities): SheetBack =>
+  supportFor(format, printer).back ?? printer.backs?.["image/urf"] ?? "normal";
+
+/** Says whether a printer describes its Apple raster, and leaves open what this job needs to know of its PWG raster. */
+export function prefersUrf(printer: Capabilities, sides: Sides): boolean {
+  if (!printer.formats.includes("image/urf")) return false;
+  const hasOnlyUrfBack = printer.backs?.["image/pwg-raster"] === undefined && printer.backs?.["image/urf"] !== undefined;
+  return (printer.raster === undefined && printer.urfDpi !== undefined) || (sides !== "one-sided" && hasOnlyUrfBack);
+}
+
+/** Direction of a page's pixels and of its lines: 1 as on a front, -1 reversed. PWG's CrossFeedTransform and FeedTransform. */
+export type Transform = readonly [across: 1 | -1, down: 1 | -1];
+
+export const upright: Transform = [1, 1];
+
+const backTransforms: Readonly<Record<SheetBack, Readonly<Partial<Record<Sides, Transform>>>>> = {
+  normal: {},
+  flipped: { "two-sided-long-edge": [1, -1], "two-sided-short-edge": [-1, 1] },
+  rotated: { "two-sided-long-edge": [-1, -1] },
+  "manual-tumble": { "two-sided-short-edge": [-1, -1] },
+};
+
+/** Returns the transform of every second side of a job. */
+export const backTransform = (back: SheetBack, sides: Sides): Transform => backTransforms[back][sides] ?? upright;
+
+interface RasterJob {
+  readonly sides: Sides;
+  readonly isGray: boolean;
+}
+
+/** Says whether a printer prints this raster as the job is priced, without a change to its bytes. */
+export function fitsPrinter(raster: RasterFacts, format: RasterFormat, printer: Capabilities, { sides, isGray }: RasterJob): boolean {
+  const { types, dpi } = supportFor(format, printer);
+  const hasUprightBacks = !raster.irregular && backTransform(sheetBackFor(format, printer), sides) === upright;
+  return (
+    (dpi.length === 0 || (raster.dpi !== undefined && dpi.includes(raster.dpi))) &&
+    raster.types.every((type) => (types.length === 0 || types.includes(type)) && !(isGray && isColorType(type))) &&
+    raster.sides === sides &&
+    raster.copies === 1 &&
+    hasUprightBacks
+  );
+}
