@@ -1,13 +1,14 @@
 // Copiers beside terminals.
 import type { CodedPerson } from "../copiers/codes/contract.ts";
-import { countersIn } from "../copiers/codes/counters.ts";
+import { type CounterFile, readCounterFile } from "../copiers/codes/counters.ts";
 import { copierCodeOf, giveCopierCodes } from "../copiers/codes/people.ts";
-import { codeMakerNamed, codeMakers } from "../copiers/codes/registry.ts";
+import { codeMakerNamed } from "../copiers/codes/registry.ts";
 import type { CopierPoint } from "../copiers/copier-point.ts";
-import { makers } from "../copiers/makers/registry.ts";
+import { featuresOf } from "../copiers/counts.ts";
 import { wirings } from "../copiers/meters/coin-box.ts";
-import { tryCopier } from "../copiers/trial.ts";
-import { controlOf, type Copier, type CopierTrial } from "../domain/copier.ts";
+import { copierProfiles, findProfile, supportOf } from "../copiers/profiles.ts";
+import { tryCopier, withPart } from "../copiers/trial.ts";
+import { controlOf, type Copier } from "../domain/copier.ts";
 import { defined } from "../domain/defined.ts";
 import type { CopierName, UserId } from "../domain/ids.ts";
 import type { Actor } from "../domain/ledger.ts";
@@ -15,30 +16,34 @@ import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
 import type { User } from "../domain/user.ts";
 import { readSheetApart } from "../people/import/sheet-reader.ts";
 import { csvCell } from "../reports/csv.ts";
+import { fullCopierTrialFrom } from "../state/levels.ts";
 import { say } from "../words/index.ts";
 import type { CopierView, copierRoutes } from "./contract/copiers.ts";
 import type { Deps } from "./deps.ts";
 import type { Handlers } from "./handler.ts";
 
-/** Time limit for a machine to say who made it. */
-const answerMs = 4_000;
+/** Time limit for a machine to say who made it, and which counters it has. */
+const answerMs = 15_000;
+/** Codes that a refusal names. */
+const maxNamedCodes = 5;
 const learntAtOnce = 1_000;
 
 export const copierHandlers: Handlers<typeof copierRoutes> = {
   "GET /api/v1/copiers": (deps, { language }) => ({
     copiers: deps.accounting.ask({ name: "copiers" }).map((copier) => copierView(deps, copier)),
-    profiles: [
-      ...makers.map(({ name, title }) => ({ interface: "counters" as const, name, title })),
-      ...codeMakers.map(({ name, title }) => ({ interface: "codes" as const, name, title })),
-      ...wirings.map(({ name }) => ({ interface: "coin-box" as const, name, title: say(language, `copier.wiring.${name}`) })),
-    ],
+    profiles: copierProfiles.map(({ title, ...profile }) => {
+      const wiring = wirings.find(({ name }) => name === profile.name);
+      return { ...profile, title: wiring ? say(language, `copier.wiring.${wiring.name}`) : (title ?? profile.name) };
+    }),
     boxes: deps.accounting
       .ask({ name: "boxes" })
       .flatMap(({ id, name, removed }) => (removed ? [] : [{ id, name, here: id === deps.box }])),
   }),
 
   "PUT /api/v1/copiers/{copier}": async (deps, { params, body: { version, ...change }, by }) => {
-    const copier = { name: params.copier, ...change } as Copier;
+    const profile = chosenProfile(deps, params.copier, change);
+    if (typeof profile === "object") return profile;
+    const copier = { name: params.copier, ...change, ...defined({ profile }) } as Copier;
     const set = await deps.accounting.propose({ name: "set-copier", by, copier, ...defined({ version }) });
     return isRefusal(set) ? set : copierView(deps, set);
   },
@@ -59,12 +64,16 @@ export const copierHandlers: Handlers<typeof copierRoutes> = {
     withPoint(deps, params.copier, async (copier, point) => {
       const { part, made } = body;
       const title = copier.title ?? copier.name;
+      if (part !== "counted" && part !== "stopped") {
+        if (deps.accounting.ask({ name: "level" }) < fullCopierTrialFrom) return refuse("upgrade-under-way");
+        if (!copier.trial) return refuse("copier-trial-first");
+      }
       const trial = await point
         .trial((meter) => tryCopier(meter, { part, made, clock: deps.clock, signal }))
         .catch(() => refuse("copier-silent", { name: title }));
       if (trial === undefined) return refuse("copier-not-counted", { name: title });
       if (isRefusal(trial)) return trial;
-      const kept = part === "stopped" && copier.trial ? withLock(copier.trial, trial) : trial;
+      const kept = withPart(copier.trial, part, trial);
       const set = await deps.accounting.propose({ name: "set-copier", by, copier: { name: copier.name, trial: kept } });
       return isRefusal(set) ? set : copierView(deps, set);
     }),
@@ -91,22 +100,24 @@ export const copierHandlers: Handlers<typeof copierRoutes> = {
       const rows = await readSheetApart(document, deps.clock);
       if (typeof rows === "string") return refuse("bad-input", { field: "file", detail: `list-${rows}` });
       const maker = codeMakerNamed(copier.profile);
-      const read = countersIn(
+      const file = readCounterFile(
         rows.map(({ cells }) => cells),
         maker,
       );
-      if (!read) return refuse("bad-input", { field: "file", detail: "no-counters" });
+      if (!file || file.rows.length === 0) return refuse("bad-input", { field: "file", detail: "no-counters" });
       // Also of people who have left or may copy no longer: their pages were made.
       const owners = new Map<string, UserId>();
       for await (const users of everyUser(deps)) for (const person of withCodes(deps, users)) owners.set(maker.keyOf(person), person.user);
-      const owned = read.map((row) => ({ ...row, ...defined({ user: owners.get(row.code) }) }));
+      const owned = file.rows.map((row) => ({ ...row, ...defined({ user: owners.get(row.code) }) }));
+      const unknown = owned.flatMap(({ code, user }) => (user === undefined ? [code] : []));
+      const people = owned.length - unknown.length;
+      if (people === 0) return refuse("copier-codes-unknown", { codes: unknown.slice(0, maxNamedCodes).join(", ") });
       const outcome = await point.readCodes({ rows: owned, ...defined({ reset: query.reset }) });
       if (outcome === "backwards") return refuse("copier-codes-lower");
       if (outcome === "other") return refuse("copier-codes-other");
-      const unknown = owned.flatMap(({ code, user }) => (user === undefined ? [code] : []));
-      const people = owned.length - unknown.length;
-      if (people > 0 && copier.trial === undefined) await learnCodes(deps, copier.name, by);
-      return outcome === "repeat" ? { people, pages: 0, unknown, repeat: true as const } : { people, pages: outcome, unknown };
+      if (outcome === "repeat") return { people, pages: 0, unknown, repeat: true as const };
+      await learnFromFile(deps, copier, file, by);
+      return { people, pages: outcome, unknown, ...unreadParts(file) };
     }),
 
   "GET /api/v1/me/copier-code": (deps, { me }) => {
@@ -129,19 +140,46 @@ export const copierHandlers: Handlers<typeof copierRoutes> = {
   },
 };
 
-/** Keeps the count of the first part beside the result of the second, which replaces that of an earlier test of the lock. */
-const withLock = ({ at, made, counted }: CopierTrial, { locked, runsOn }: CopierTrial): CopierTrial => ({
-  ...{ at, made, counted },
-  ...defined({ locked, runsOn }),
-});
+/** Name of the profile that a change chooses, also by a brand that shares it. undefined: the change leaves it as it is given. */
+function chosenProfile(
+  { accounting }: Deps,
+  name: CopierName,
+  change: Partial<Pick<Copier, "interface" | "profile">>,
+): string | Refusal | undefined {
+  const before = accounting.ask({ name: "copiers" }).find((each) => each.name === name);
+  const way = change.interface ?? before?.interface ?? "none";
+  if (!change.profile || change.profile === before?.profile || way === "none") return undefined;
+  const names = copierProfiles.flatMap((profile) => (profile.interface === way ? [profile.name] : []));
+  return findProfile(way, change.profile)?.name ?? refuse("copier-profile-unknown", { profiles: names.join(", ") });
+}
 
-/** Counters by people's codes show that it asks for them: no trial copies are needed. */
-const learnCodes = ({ accounting, clock }: Deps, name: CopierName, by: Actor): Promise<unknown> =>
-  accounting.propose({ name: "set-copier", by, copier: { name, trial: { at: clock.now(), made: 0, counted: 0 } } });
+/** Counters by people's codes show that the copier asks for them, so no trial copies are needed. Their columns show what it counts. */
+async function learnFromFile({ accounting, clock, box }: Deps, copier: Copier, { rows }: CounterFile, by: Actor): Promise<void> {
+  const { name } = copier;
+  const trial = { at: clock.now(), made: 0, counted: 0 };
+  const saved = copier.trial ? copier : await accounting.propose({ name: "set-copier", by, copier: { name, trial } });
+  const found = { features: featuresOf(rows[0]?.counts ?? {}) };
+  if (isRefusal(saved) || JSON.stringify(found) === JSON.stringify(saved.found)) return;
+  // The pages are taken already. A box that is cut off reports with its next file.
+  await accounting
+    .propose({ name: "report-copier", by: { kind: "box", name: box }, copier: name, version: saved.version ?? 1, found })
+    .catch(() => undefined);
+}
 
-function copierView({ copiers }: Pick<Deps, "copiers">, { version = 1, movedAt: _own, ...copier }: Copier): CopierView {
+const unreadParts = ({ unreadColumns, unreadCodes }: CounterFile): Partial<Omit<CounterFile, "rows">> =>
+  Object.fromEntries(Object.entries({ unreadColumns, unreadCodes }).filter(([, list]) => list.length > 0));
+
+function copierView({ copiers }: Pick<Deps, "copiers">, record: Copier): CopierView {
+  const { version = 1, movedAt: _own, found, ...copier } = record;
   const point = copiers.point(copier.name);
-  return { ...copier, control: controlOf(copier), ...defined({ silentSince: point?.silentSince, alarm: point?.record.alarm }), version };
+  return {
+    ...copier,
+    ...supportOf(record),
+    countersFound: found !== undefined,
+    control: controlOf(copier),
+    ...defined({ betterProfile: found?.betterProfile, silentSince: point?.silentSince, alarm: point?.record.alarm }),
+    version,
+  };
 }
 
 /** Only the box beside a copier has its counters. */

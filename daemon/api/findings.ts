@@ -125,10 +125,12 @@ function* coins({ accounting }: Deps): Iterable<FindingFacts> {
       yield { level: "advice", code: "coins-unclaimed", subject: till.name, facts: { name: till.title ?? till.name } };
 }
 
-/** Copiers whose pages are not charged: their counters are in doubt, or sign-ins at this box do not reach them. */
+/** Copiers whose pages are not charged: their counters are in doubt, or sign-ins at this box do not reach them. And those with a poor profile. */
 function* copiers({ accounting, copiers: counted }: Deps): Iterable<FindingFacts> {
   for (const { name: subject, title: name = subject } of accounting.ask({ name: "copiers" }))
     if (counted.point(subject)?.record.alarm) yield { level: "needs", code: "copier-alarm", subject, facts: { name } };
+  for (const { name: subject, title: name = subject, found } of accounting.ask({ name: "copiers" }))
+    if (found?.betterProfile) yield { level: "advice", code: "copier-profile", subject, facts: { name, profile: found.betterProfile } };
   for (const { name: subject, title: name = subject } of counted.missed())
     yield { level: "needs", code: "copier-elsewhere", subject, facts: { name } };
 }

@@ -1,5 +1,6 @@
 // Functions that a copier opens for a person, as far as their credit and quotas reach beyond what is not booked yet. PURE.
 import type { CopierFunction, CopierTerms } from "../domain/copier.ts";
+import { tallyOf } from "./made-pages.ts";
 import type { UnbookedPages } from "./record.ts";
 
 /** `runsOn`: sheets that the copier still puts out after it was closed. */
@@ -20,5 +21,7 @@ export function allowedNow(terms: CopierTerms, waiting: readonly UnbookedPages[]
 const sidesOf = ({ service, mono, color }: UnbookedPages): number => (service === "copy" ? mono + color : 0);
 
 /** Computes the price of pages that are not booked yet, on the user's terms. */
-export const costOf = ({ service, mono, color }: UnbookedPages, { prices }: CopierTerms): number =>
-  mono * prices[service] + color * prices["copy-color"];
+export function costOf(pages: UnbookedPages, { prices, sizePrices }: CopierTerms): number {
+  const a4 = { mono: prices[pages.service], color: prices["copy-color"] };
+  return tallyOf(pages).reduce((sum, { size, color, count }) => sum + count * (sizePrices?.[size] ?? a4)[color ? "color" : "mono"], 0);
+}

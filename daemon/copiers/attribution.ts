@@ -1,7 +1,9 @@
 // Gives the pages between two looks at a copier's counters to the only visitor who can have made them, and lists the others. PURE.
-import type { CopierControl, CopierReview } from "../domain/copier.ts";
+import { type CopierControl, type CopierReview, largeStepsOf, type TrialResult } from "../domain/copier.ts";
 import { defined } from "../domain/defined.ts";
-import { type CounterAlarm, type Counts, madeBetween, type MadePages } from "./counts.ts";
+import type { CounterAlarm, Counts } from "./counts.ts";
+import { addSides, madeBetween, type MadePages, type SizeRule } from "./made-pages.ts";
+import { layoutNamed } from "./makers/registry.ts";
 import type { CopierRecord, CounterLook, UnbookedPages } from "./record.ts";
 import { makerOf, stillLate } from "./visits.ts";
 
@@ -11,6 +13,8 @@ export interface LookAt extends CounterLook {
   readonly control: CopierControl;
   /** A print was under way, and moved the same counters: the pages are none of a copier's. */
   readonly hasPrinted: boolean;
+  /** Result of its A3 trial, where there was one. */
+  readonly a3?: TrialResult;
 }
 
 /** User who pays for pages, or the reason why they are listed. */
@@ -26,7 +30,7 @@ export function afterLook(record: CopierRecord, look: LookAt): CopierRecord {
   const before = doubt?.believed ?? record.look;
   const next = { ...kept, look: { at, counts }, visits: stillLate(record.visits, at, lateMs) };
   if (!before) return next;
-  const made = madeBetween(comparable(before.counts, counts), counts);
+  const made = madeBetween(comparable(before.counts, counts), counts, sizeRuleOf(look));
   // Without a good trial no look was believed: it may have been of another machine.
   if (typeof made === "string") return control === "none" ? next : { ...next, ...doubted(record, { before, look, why: made }) };
   if (look.hasPrinted) return next;
@@ -39,10 +43,20 @@ export function afterTrial({ doubt, alarm: _cleared, ...record }: CopierRecord, 
   return before && Array.isArray(made) ? { ...record, unbooked: withPages(record.unbooked, made, unchecked, before.at) } : record;
 }
 
-/** A stored look without received faxes has them among its sent ones, or its scans: only its copies can be compared. */
+/**
+ * The second release stored looks without a layout, partly of other counters. Only those that are still read from the same place are
+ * compared; the others begin with their present values.
+ */
 function comparable(before: Counts, counts: Counts): Counts {
-  if (before["fax-in"] !== undefined || counts["fax-in"] === undefined) return before;
-  return { ...counts, ...defined({ copy: before.copy, "copy-color": before["copy-color"] }) };
+  if (before.layout !== undefined || counts.layout === undefined) return before;
+  const { unchanged = [] } = layoutNamed(counts.layout) ?? {};
+  return { ...counts, ...defined(Object.fromEntries(unchanged.map((name) => [name, name in counts ? before[name] : undefined]))) };
+}
+
+function sizeRuleOf({ a3, counts }: LookAt): SizeRule | undefined {
+  if (a3) return largeStepsOf(a3) ?? "unused";
+  const steps = layoutNamed(counts.layout)?.assumedSteps;
+  return steps && { ...steps, isAssumed: true };
 }
 
 function doubted(
@@ -68,10 +82,9 @@ export const withPages = (
 ): readonly UnbookedPages[] => made.reduce((sum, pages) => added(sum, { ...pages, ...(pages.received ? {} : owner), at }), all);
 
 function added(all: readonly UnbookedPages[], pages: UnbookedPages): readonly UnbookedPages[] {
-  const { mono, color, at } = pages;
   const isSame = (one: UnbookedPages): boolean =>
     one.job === undefined && (["service", "received", "user", "activity", "review"] as const).every((field) => one[field] === pages[field]);
   const last = all.findLastIndex(isSame);
   if (last < 0) return [...all, pages];
-  return all.map((one, place) => (place === last ? { ...one, mono: one.mono + mono, color: one.color + color, at } : one));
+  return all.map((one, place) => (place === last ? { ...one, ...addSides(one, pages), at: pages.at } : one));
 }

@@ -1,6 +1,6 @@
 // One copier beside a terminal of this box: looks at its counters, opens it for the user who is signed in, and books what came out.
 import type { Accounting } from "../accounting.ts";
-import { controlOf, type Copier, type CopierFunction, type CopierService, type CopierTerms, type CopierTrial } from "../domain/copier.ts";
+import { controlOf, type Copier, type CopierFunction, type CopierService, type CopierTerms } from "../domain/copier.ts";
 import { defined } from "../domain/defined.ts";
 import type { JobId, UserId } from "../domain/ids.ts";
 import type { Actor } from "../domain/ledger.ts";
@@ -13,6 +13,7 @@ import { allowedNow, costOf } from "./allowed.ts";
 import { afterLook, afterTrial } from "./attribution.ts";
 import { afterCodes, type CodeReading, type ReadingOutcome } from "./codes/readings.ts";
 import type { Counts } from "./counts.ts";
+import { addSides, type Sides, tallyOf } from "./made-pages.ts";
 import type { CopierMeter } from "./meters/contract.ts";
 import type { CopierFile, CopierRecord, UnbookedPages } from "./record.ts";
 import { stillLate } from "./visits.ts";
@@ -35,11 +36,6 @@ export interface CopierVisitHandle {
   end(): void;
 }
 
-interface CopiedSides {
-  readonly mono: number;
-  readonly color: number;
-}
-
 interface PresentVisitor extends CopierVisitor {
   /** ms since 1970. */
   readonly since: number;
@@ -47,7 +43,7 @@ interface PresentVisitor extends CopierVisitor {
   /** Price of what is booked. */
   charged: Money;
   /** Booked copies. */
-  copies: CopiedSides;
+  copies: Sides;
 }
 
 export interface CopierPointParts {
@@ -148,14 +144,14 @@ export class CopierPoint {
   }
 
   /** Runs trial copies, of which nothing is booked. Once some were counted, the counters' present values are believed. */
-  trial(act: (meter: CopierMeter) => Promise<CopierTrial | undefined>): Promise<CopierTrial | undefined> {
+  trial<T extends object>(act: (meter: CopierMeter) => Promise<T | undefined>): Promise<T | undefined> {
     return this.#next(async () => {
       const first = await this.#read();
       if (first) await this.#account(first);
       const { look } = this.record;
       try {
         const trial = await act(this.#parts.meter);
-        if (trial) await this.#write((record) => afterTrial(record, look));
+        if (trial && !isRefusal(trial)) await this.#write((record) => afterTrial(record, look));
         return trial;
       } finally {
         const counts = await this.#read();
@@ -270,13 +266,20 @@ export class CopierPoint {
     const { look } = file.record;
     const hasMoved = !isSame(look?.counts, counts);
     if (hasMoved || (this.#visitor !== undefined && at - (look?.at ?? 0) >= aliveMs)) {
-      const hasPrinted = this.#printedAt + meter.lateMs > this.#lookedAt;
+      const hasPrinted = meter.countsPrints === true && this.#printedAt + meter.lateMs > this.#lookedAt;
       const since = look && { ...look, at: this.#lookedAt };
       const printedAt = hasPrinted ? this.#printedAt : undefined;
       await this.#write((record) =>
         afterLook(
           { ...record, ...defined({ look: since, printedAt }) },
-          { at: hasMoved ? this.#seenAt : at, counts, lateMs: meter.lateMs, control: controlOf(copier), hasPrinted },
+          {
+            at: hasMoved ? this.#seenAt : at,
+            counts,
+            lateMs: meter.lateMs,
+            control: controlOf(copier),
+            hasPrinted,
+            ...defined({ a3: copier.trial?.a3 }),
+          },
         ),
       );
     }
@@ -357,14 +360,14 @@ export class CopierPoint {
   #termsOf(visitor: PresentVisitor): CopierTerms | undefined {
     const { accounting, copier } = this.#parts;
     const { user, activity } = visitor;
-    const made = this.#copiesOf(visitor);
+    const made = tallyOf(this.#copiesOf(visitor));
     return accounting.ask({ name: "copier-terms", copier: copier.name, user, made, ...defined({ activity }) });
   }
 
   /** Copies of this visit, also those that are not booked yet. */
-  #copiesOf(visitor: PresentVisitor): CopiedSides {
+  #copiesOf(visitor: PresentVisitor): Sides {
     const waiting = this.#waitingOf(visitor).filter(({ service }) => service === "copy");
-    return waiting.reduce((sum, { mono, color }) => ({ mono: sum.mono + mono, color: sum.color + color }), visitor.copies);
+    return waiting.reduce(addSides, visitor.copies);
   }
 
   /** Pages of this visit that are not booked yet. */
@@ -401,11 +404,8 @@ export class CopierPoint {
     const job = pages.job ?? { id: uuidv7(clock.now(), random) as JobId, number: await nextNumber() };
     // Durable before it is sent: after a crash the same job is booked again, which is once.
     if (!pages.job) await this.#write((record) => replaced(record, pages, { ...pages, job }));
-    const { service, mono, color, user, activity, review, received } = pages;
-    const sides = [
-      { color: false, size: "a4" as const, count: mono },
-      { color: true, size: "a4" as const, count: color },
-    ].filter(({ count }) => count > 0);
+    const { service, user, activity, review, received } = pages;
+    const sides = tallyOf(pages);
     const booked = await accounting
       .propose({
         ...{
@@ -433,7 +433,7 @@ export class CopierPoint {
     const visitor = this.#visitor;
     if (visitor && visitor.user === user && pages.at >= visitor.since) {
       visitor.charged = money(visitor.charged + booked.charged);
-      if (service === "copy") visitor.copies = { mono: visitor.copies.mono + mono, color: visitor.copies.color + color };
+      if (service === "copy") visitor.copies = addSides(visitor.copies, pages);
     }
     await this.#write((record) => ({ ...record, unbooked: record.unbooked.filter((each) => each.job?.id !== job.id) }));
     return true;

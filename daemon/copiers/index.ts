@@ -16,6 +16,7 @@ import type { Maker } from "./makers/contract.ts";
 import { makerNamed } from "./makers/registry.ts";
 import { coinBoxMeter } from "./meters/coin-box.ts";
 import type { CopierMeter } from "./meters/contract.ts";
+import { reportingMeter } from "./meters/reporting.ts";
 import { type CopierPanel, simulatedMeter } from "./meters/simulated.ts";
 import { proposeMaker, snmpMeter } from "./meters/snmp.ts";
 import { CopierFile } from "./record.ts";
@@ -165,7 +166,7 @@ export class Copiers {
         .map((copier) => [copier.name, copier]),
     );
     for (const [name, running] of this.#running) {
-      if (JSON.stringify(wanted.get(name)) === running.set) continue;
+      if (setupOf(wanted.get(name)) === running.set) continue;
       this.#running.delete(name);
       for (const { handles } of this.#visits) handles.delete(name);
       this.#stopping.set(name, this.#end(name, running, wanted.has(name)));
@@ -191,24 +192,39 @@ export class Copiers {
       by: { kind: "box", name: box },
       isPrinting: () => accounting.ask({ name: "reservations" }).some(({ printer }) => isSameMachine(accounting, copier, printer)),
     });
-    const running = { set: JSON.stringify(copier), copier, point, ...devices };
+    const running = { set: setupOf(copier), copier, point, ...devices };
     this.#running.set(copier.name, running);
     for (const visit of this.#visits) open(running, visit);
   }
 
   #meterOf(copier: Copier, file: CopierFile): { readonly meter: CopierMeter } & Pick<RunningCopier, "panel" | "module"> {
-    const { snmp, guard, simulated } = this.#parts;
+    const { guard, simulated } = this.#parts;
     if (simulated && copier.address.startsWith("simulated:")) {
       const meter = simulatedMeter(file.record.look?.counts);
       return { meter, panel: meter };
     }
     // This copier's counters are read from files.
     if (copier.interface === "codes") return { meter: { lateMs: 0, lookMs: 1_000, read: async () => ({}) } };
-    if (copier.interface !== "coin-box") return { meter: snmpMeter(copier.address, makerNamed(copier.profile), snmp) };
+    if (copier.interface !== "coin-box") return { meter: this.#snmpMeterOf(copier) };
     const module = openIoModule(copier.module ?? copier.address, (port) => guard.at(port));
     return { meter: coinBoxMeter(module, copier.profile), module };
   }
+
+  #snmpMeterOf(copier: Copier): CopierMeter {
+    const { snmp, accounting, box, clock, log } = this.#parts;
+    return reportingMeter(snmpMeter(copier.address, makerNamed(copier.profile), snmp, copier.ignoreScans), {
+      copier,
+      accounting,
+      by: { kind: "box", name: box },
+      proposeMaker: (signal) => this.propose(copier.address, signal),
+      clock,
+      log: log.child("copiers"),
+    });
+  }
 }
+
+/** What the operator has set up. A report of its counters does not start a copier anew. */
+const setupOf = (copier: Copier | undefined): string => JSON.stringify({ ...copier, found: undefined });
 
 const isOpenedAt = (copier: Copier, terminal: TerminalName): boolean =>
   copier.terminal === terminal && (copier.interface === "counters" || copier.interface === "coin-box");

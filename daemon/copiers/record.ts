@@ -2,22 +2,19 @@
 // replaced as a whole, so that a box that is killed finds all of it or what was before.
 import { existsSync, readFileSync } from "node:fs";
 import { dirname } from "node:path";
-import type { CopierReview, CopierService } from "../domain/copier.ts";
+import type { CopierReview } from "../domain/copier.ts";
+import { defined } from "../domain/defined.ts";
 import type { JobId, UserId } from "../domain/ids.ts";
 import { makeDirectory, replaceFile } from "../runtime/files.ts";
 import type { CounterAlarm, Counts } from "./counts.ts";
+import type { MadePages } from "./made-pages.ts";
 import type { CopierVisit } from "./visits.ts";
 
 /** Pages on their way to the state. */
-export interface UnbookedPages {
-  readonly service: CopierService;
-  readonly mono: number;
-  readonly color: number;
+export interface UnbookedPages extends MadePages {
   readonly user?: UserId;
   readonly activity?: string;
   readonly review?: CopierReview;
-  /** Faxes that came in. */
-  readonly received?: true;
   /** Time of the last page among them, ms since 1970. */
   readonly at: number;
   /** Given once they are about to be booked: then none is added. */
@@ -58,6 +55,22 @@ export interface CopierRecord {
   readonly alarm?: { readonly at: number; readonly why: CounterAlarm };
 }
 
+/**
+ * The record on disk. Counters with a layout stand under `current`, where the second release does not look: after a roll-back it would
+ * compare them with its own, which are others, and charge the difference.
+ */
+interface StoredRecord extends CopierRecord {
+  readonly current?: Pick<CopierRecord, "look" | "doubt">;
+}
+
+function toStored(record: CopierRecord): StoredRecord {
+  const { look, doubt, ...rest } = record;
+  return look?.counts.layout === undefined ? record : { ...rest, current: defined({ look, doubt }) };
+}
+
+/** A look beside `current` was written after it, by the second release. */
+const fromStored = ({ current, ...record }: StoredRecord): CopierRecord => (record.look ? record : { ...record, ...current });
+
 export class CopierFile {
   readonly #path: string;
   #record: CopierRecord;
@@ -71,7 +84,7 @@ export class CopierFile {
   /** A file that is damaged stops the box: it may hold pages that people made. */
   static open(path: string): CopierFile {
     const text = existsSync(path) ? readFileSync(path, "utf8") : undefined;
-    return new CopierFile(path, text === undefined ? { visits: [], unbooked: [] } : (JSON.parse(text) as CopierRecord));
+    return new CopierFile(path, text === undefined ? { visits: [], unbooked: [] } : fromStored(JSON.parse(text) as StoredRecord));
   }
 
   get record(): CopierRecord {
@@ -81,7 +94,7 @@ export class CopierFile {
   /** Resolves once the change is durable. Should the disk refuse it, the next change takes it along. */
   change(change: (record: CopierRecord) => CopierRecord): Promise<void> {
     this.#record = change(this.#record);
-    const text = JSON.stringify(this.#record);
+    const text = JSON.stringify(toStored(this.#record));
     const written = this.#writing.then(async () => {
       await makeDirectory(dirname(this.#path));
       await replaceFile(this.#path, text);

@@ -85,6 +85,10 @@ export type RefusalCode =
   | "copier-silent" // `name` does not answer
   | "copier-codes-lower" // a file has counters below those that were read last
   | "copier-codes-other" // a file has counters far above them
+  | "copier-codes-unknown" // no row of a file has the code of a user: `codes`
+  | "copier-counter-unknown" // it has no counter for this part of the trial
+  | "copier-profile-unknown" // the profile is none of `profiles`
+  | "copier-trial-first" // black copies come before the other parts
   | "copier-not-counted" // `name` counted nothing in its trial
   | "orders-off" // the print room takes none
   | "order-state" // it was accepted, printed or canceled since

@@ -1,6 +1,6 @@
 // Scanners as they are set up, with what the copier of the same name says of the machine.
 import type { Accounting } from "../accounting.ts";
-import { makerNamed } from "../copiers/makers/registry.ts";
+import { supportOf } from "../copiers/profiles.ts";
 import type { Copier } from "../domain/copier.ts";
 import { defined } from "../domain/defined.ts";
 import type { PrinterName, UserId } from "../domain/ids.ts";
@@ -23,10 +23,8 @@ export const scannersOf = (accounting: State): readonly Scanner[] =>
 export function countsScans(accounting: State, name: string, isFromTerminal: boolean): boolean {
   const copier = copierOf(accounting, name);
   if (!copier) return false;
-  if (copier.interface === "codes") return !isFromTerminal;
-  if (copier.address.startsWith("simulated:")) return true;
-  const maker = makerNamed(copier.profile);
-  return copier.interface === "counters" && ("named" in maker ? maker.named.scan : maker.instances.scan) !== undefined;
+  if (copier.interface === "codes" && isFromTerminal) return false;
+  return copier.address.startsWith("simulated:") || supportOf(copier).counters.scans !== "unknown";
 }
 
 /** Printer whose rights hold at a scanner: that of its copier, else the one of its name. */

@@ -1,10 +1,10 @@
 // Terms of a person at a copier: functions, prices, and what their credit and quotas still allow.
 import { left, spendable } from "../domain/account.ts";
-import { type CopierFunction, copierFunctions, type CopierTerms } from "../domain/copier.ts";
+import { type CopierFunction, copierFunctions, type CopierTerms, countedSizes } from "../domain/copier.ts";
 import { defined } from "../domain/defined.ts";
-import type { Tally } from "../domain/document.ts";
+import { type SizeClass, tally } from "../domain/document.ts";
 import type { Money } from "../domain/money.ts";
-import { quoteCopies } from "../domain/price.ts";
+import { type OwnPrices, quoteCopies } from "../domain/price.ts";
 import { hasChoice } from "../domain/unit.ts";
 import { isPresent } from "../domain/user.ts";
 import { isOpenAt, judgeCopies } from "./decide/copy-rules.ts";
@@ -28,15 +28,17 @@ export function copierQuestion(query: CopierQuery, state: StateReader): Answer<C
 /** Answers the query `copier-terms`. undefined: the copier or the user is unknown, or the account is closed, closing or expired. */
 export function termsAt(
   state: StateReader,
-  { copier: name, user: id, activity: chosen, made = { mono: 0, color: 0 } }: Query<"copier-terms">,
+  { copier: name, user: id, activity: chosen, made = [] }: Query<"copier-terms">,
 ): CopierTerms | undefined {
   const [copier, user] = [state.get(keys.copier(name)), state.get(keys.user(id))];
   if (!copier || !user || !isPresent(user, state.at)) return undefined;
   const own = pricesThere(state, copier, user);
   const priceOf = (service: "copy" | "scan" | "fax", color: boolean) => quoteCopies(service, [{ color, size: "a4", count: 1 }], own).total;
   const account = creditNow(state, id, state.at)?.account;
+  // A rule about many pages closes the copier before they are too many.
+  const nextCopies = 1 + (copier.trial?.runsOn ?? 0);
   const judged = (color: boolean) =>
-    judgeCopies(state, { copier, user, own, at: state.at, sides: withMore(made, color, 1 + (copier.trial?.runsOn ?? 0)) });
+    judgeCopies(state, { copier, user, own, at: state.at, sides: tally(made, [{ color, size: "a4" }], nextCopies) });
   const activity = judged(false).activity ?? activityOf(state, user, chosen);
   const leftIn = (unit: "pages" | "color"): number | undefined => {
     const lefts = limitsFor(state, user, activity).flatMap((each) =>
@@ -50,6 +52,7 @@ export function termsAt(
   return {
     functions: isOpenAt(state, copier, state.at) ? copierFunctions.filter(isAllowed) : [],
     prices: { copy: priceOf("copy", false), "copy-color": priceOf("copy", true), scan: priceOf("scan", false), fax: priceOf("fax", false) },
+    ...(copier.interface === "counters" ? { sizePrices: sizePricesOf(own) } : {}),
     ...(account?.limited ? { credit: spendable(account) } : {}),
     ...defined({ pages: leftIn("pages"), colorPages: leftIn("color") }),
     ...(user.asksActivity && hasChoice(user) && activity === undefined ? { asksActivity: true } : {}),
@@ -62,8 +65,7 @@ function scanPrice(state: StateReader, { copier, user, pages }: Query<"scan-pric
   return quoteCopies("scan", [{ color: false, size: "a4", count: pages }], own).total;
 }
 
-/** Copies of a visit with the next ones: a rule about many pages closes the copier before they are too many. */
-const withMore = ({ mono, color }: { readonly mono: number; readonly color: number }, isColor: boolean, more: number): Tally => [
-  { color: false, size: "a4", count: mono + (isColor ? 0 : more) },
-  { color: true, size: "a4", count: color + (isColor ? more : 0) },
-];
+function sizePricesOf(own: OwnPrices): NonNullable<CopierTerms["sizePrices"]> {
+  const priceOf = (size: SizeClass, color: boolean): Money => quoteCopies("copy", [{ color, size, count: 1 }], own).total;
+  return Object.fromEntries(countedSizes.map((size) => [size, { mono: priceOf(size, false), color: priceOf(size, true) }]));
+}

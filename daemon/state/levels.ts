@@ -10,6 +10,8 @@ export const ownLevel = 3;
 
 /** Rows of the ledger have a salt for the hashes of their personal words. */
 export const saltedFrom = 2;
+/** Copiers keep trials of colour, scans and A3, and may have their scan counter ignored. */
+export const fullCopierTrialFrom = 3;
 /** Rows of jobs hold the facts that reports sum up. */
 export const reportedFrom = 2;
 /** Users have more fields than a name, a department, groups and a mail address. */
@@ -176,6 +178,7 @@ const levels: { readonly [N in CommandName]: number } = {
   "remove-copier": 2,
   "give-copier-codes": 2,
   "book-copies": 2,
+  "report-copier": 3,
   "accept-job": 1,
   "describe-document": 1,
   "change-job": 1,

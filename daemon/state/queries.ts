@@ -10,7 +10,7 @@ import type { BoxRecord, JoinToken } from "../domain/box.ts";
 import type { Copier, CopierTerms } from "../domain/copier.ts";
 import type { Engine } from "../domain/conversion.ts";
 import type { Delegation } from "../domain/delegation.ts";
-import type { Ticket } from "../domain/document.ts";
+import type { Tally, Ticket } from "../domain/document.ts";
 import type {
   BoxId,
   ContractName,
@@ -263,7 +263,7 @@ export interface Questions {
       /** Activity that the person chose. */
       activity?: string;
       /** Sides that they have copied in this visit: rules may limit them. */
-      made?: { readonly mono: number; readonly color: number };
+      made?: Tally;
     },
     CopierTerms | undefined,
   ];

@@ -40,7 +40,7 @@ test("a copier is added, tried with three copies and locked; then a card opens i
   await screen.press(words("kiosk.simulation"));
   const copy = () => screen.page.getByRole("button", { name: words("kiosk.simulation.copier.copy"), exact: true }).click();
   await page.getByRole("button", { name: words("admin.copier.trial.start") }).click();
-  await page.getByText(words("admin.copier.trial.now")).waitFor();
+  await page.getByText(words("copier.trial.now.counted")).waitFor();
   const firstCopy = () =>
     until("the copier to open", async () => {
       const [answer] = await Promise.all([screen.page.waitForResponse("**/kiosk/copies"), copy()]);
@@ -49,7 +49,7 @@ test("a copier is added, tried with three copies and locked; then a card opens i
   await firstCopy();
   await copy();
   await copy();
-  await page.getByText(words("admin.copier.trial.right")).waitFor();
+  await page.getByText(words("copier.trial.right.counted", { n: 3 })).waitFor();
   await page.getByText(words("copier.control.counted")).first().waitFor();
   await page.getByRole("button", { name: words("admin.copier.lock") }).click();
   await firstCopy();

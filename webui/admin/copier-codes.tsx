@@ -5,13 +5,15 @@ import { useRef, useState } from "react";
 import type { CopierView } from "../../daemon/api/contract/copiers.ts";
 import { useAct } from "../shared/act.ts";
 import { address } from "../shared/api.ts";
-import { ProblemNotice } from "../shared/states.tsx";
+import { Needs, ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { sendList } from "./bring-list.tsx";
 
 interface ReadCodes {
   readonly pages: number;
   readonly unknown: readonly string[];
+  readonly unreadColumns?: readonly string[];
+  readonly unreadCodes?: readonly string[];
   readonly repeat?: true;
 }
 
@@ -76,7 +78,18 @@ export function CopierCodes({ copier: { name, alarm } }: { readonly copier: Copi
           {say("admin.copier.codes.unknown", { n: data.unknown.length, codes: data.unknown.slice(0, mostNamed).join(", ") })}
         </Text>
       )}
+      {data && <Unread answer={data} />}
       <ProblemNotice error={error} />
     </Stack>
   );
+}
+
+/** Names what the file had and the box did not understand. */
+function Unread({ answer }: { readonly answer: ReadCodes }) {
+  const { say } = useWords();
+  return (["unreadColumns", "unreadCodes"] as const).map((kind) => {
+    const names = answer[kind] ?? [];
+    const list = [...names.slice(0, mostNamed), ...(names.length > mostNamed ? ["…"] : [])].join(", ");
+    return names.length > 0 && <Needs key={kind}>{say(`admin.copier.codes.${kind}`, { list })}</Needs>;
+  });
 }

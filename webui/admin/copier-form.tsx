@@ -1,5 +1,5 @@
 // Form for a copier: its location, and how it is counted. The maker's profile is proposed by the machine itself.
-import { Button, Group, NativeSelect, Stack, TextInput } from "@mantine/core";
+import { Button, Checkbox, Group, NativeSelect, Stack, TextInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { CopierView } from "../../daemon/api/contract/copiers.ts";
@@ -17,6 +17,8 @@ export interface CopierProfile {
   readonly interface: CopierView["interface"];
   readonly name: string;
   readonly title: string;
+  readonly brands: readonly string[];
+  readonly proof: CopierView["proof"];
 }
 
 interface Props {
@@ -30,6 +32,7 @@ interface Props {
 const ways = ["counters", "coin-box", "codes", "none"] as const;
 type Draft = Record<"address" | "terminal" | "printer" | "profile" | "module" | "box", string> & {
   readonly interface: CopierView["interface"];
+  readonly ignoreScans: boolean;
 };
 
 const draftOf = ({
@@ -40,9 +43,11 @@ const draftOf = ({
   module = "",
   box = "",
   interface: way = "counters",
+  ignoreScans = false,
 }: Partial<CopierView> = {}): Draft => ({
   ...{ address, terminal, printer, profile, module, box },
   interface: way,
+  ignoreScans,
 });
 
 /** A draft without a box leaves it to the one that saves. */
@@ -75,6 +80,14 @@ export function CopierForm({ copier, profiles, done, anew }: Props) {
         {!copier && <NameInput value={name} change={setName} hint={say("admin.terminal.name.hint")} />}
         <Place draft={draft} put={put} />
         <Counting draft={draft} put={put} profiles={profiles} />
+        {copier && draft.interface === "counters" && (
+          <Checkbox
+            label={say("admin.copier.ignore-scans")}
+            description={say("admin.copier.ignore-scans.hint")}
+            checked={draft.ignoreScans}
+            onChange={(event) => put({ ignoreScans: event.currentTarget.checked })}
+          />
+        )}
         <ToldOrConflict
           error={error}
           fields={(["address", "terminal", "printer", "profile", "module"] as const).map((field) => ({
@@ -159,6 +172,7 @@ function Place({ draft, put }: PartProps) {
 function Counting({ draft, put, profiles }: PartProps & Pick<Props, "profiles">) {
   const { say } = useWords();
   const fitting = profiles.filter((profile) => profile.interface === draft.interface);
+  const proof = fitting.find(({ name }) => name === draft.profile)?.proof;
   const propose = useAct(
     () => proposalFor(draft),
     ({ profile }) => put({ profile }),
@@ -190,9 +204,10 @@ function Counting({ draft, put, profiles }: PartProps & Pick<Props, "profiles">)
         <Group align="flex-end" gap="xs">
           <NativeSelect
             label={say("admin.copier.profile")}
+            description={proof && say("admin.copier.profile.proof", { proof: say(`copier.proof.${proof}`) })}
             data={[
               ...(draft.interface === "counters" ? [{ value: "", label: say("admin.copier.profile.found") }] : []),
-              ...fitting.map((profile) => ({ value: profile.name, label: profile.title })),
+              ...fitting.map((profile) => ({ value: profile.name, label: [profile.title, ...profile.brands].join(", ") })),
             ]}
             value={draft.profile}
             onChange={({ currentTarget: { value } }) => put({ profile: value })}

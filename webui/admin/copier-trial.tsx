@@ -1,58 +1,72 @@
-// Trial copies: the operator makes three and sees what was counted; then a test of whether the copier can be locked.
+// Trial of a copier: the operator makes black copies, a colour copy, a scan and an A3 copy, and sees what was counted; then the lock.
 import { Alert, Button, Group, Stack, Text } from "@mantine/core";
 import { IconCopy, IconLock } from "@tabler/icons-react";
 import type { CopierView } from "../../daemon/api/contract/copiers.ts";
+import { type ComparedPart, comparedParts, describeTrial } from "../../daemon/words/copier-trial.ts";
 import { useAct } from "../shared/act.ts";
 import { ask } from "../shared/api.ts";
-import { State, ProblemNotice } from "../shared/states.tsx";
+import { Needs, ProblemNotice, State } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 
-/** Runs the two trials of a copier, and shows their results and its alarm. */
+type Part = ComparedPart | "stopped";
+
+const pagesOf: Readonly<Record<Part, number>> = { counted: 3, stopped: 10, color: 1, scan: 1, a3: 1 };
+const featureOf = { color: "color", scan: "scans", a3: "sizes" } as const;
+
+/** Runs the parts of a copier's trial, and shows their results and its alarm. */
 export function CopierTrial({ copier }: { readonly copier: CopierView }) {
   const { say } = useWords();
   const params = { copier: copier.name };
-  const count = useAct(() => ask("POST /api/v1/copiers/{copier}/trial", { params, body: { part: "counted", made: 3 } }));
-  const lock = useAct(() => ask("POST /api/v1/copiers/{copier}/trial", { params, body: { part: "stopped", made: 10 } }));
-  const { trial, alarm } = copier;
-  const isRight = trial !== undefined && trial.made === trial.counted;
+  const run = useAct((part: Part) => ask("POST /api/v1/copiers/{copier}/trial", { params, body: { part, made: pagesOf[part] } }));
+  const running = run.isPending ? run.variables : undefined;
+  const { trial, alarm, counters, control } = copier;
+  const isCounted = trial !== undefined && describeTrial(say, "counted", trial).isRight;
+  const further = (["color", "scan", "a3"] as const).filter(
+    (part) => isCounted && (trial[part] || counters[featureOf[part]] !== "unknown"),
+  );
+  const button = (part: Part, label: string, isDone: boolean) => (
+    <Button
+      key={part}
+      variant={isDone ? "default" : "filled"}
+      leftSection={part === "stopped" ? <IconLock size={18} aria-hidden /> : <IconCopy size={18} aria-hidden />}
+      loading={running === part}
+      disabled={running !== undefined && running !== part}
+      onClick={() => run.mutate(part)}
+    >
+      {label}
+    </Button>
+  );
   return (
     <Stack gap="sm" mb="lg">
       {alarm && <Alert color="red">{say(`admin.copier.alarm.${alarm.why}`)}</Alert>}
       <Text fw={550}>{say("admin.copier.trial")}</Text>
-      {!isRight && <Text size="sm">{say("admin.copier.trial.hint")}</Text>}
-      {!isRight && <Text size="sm">{say("admin.copier.uncharged")}</Text>}
-      {trial && !count.isPending && (
-        <State tone={isRight ? "ready" : "needs"}>
-          {isRight ? say("admin.copier.trial.right") : say("admin.copier.trial.wrong", { made: trial.made, counted: trial.counted })}
-        </State>
-      )}
-      {trial?.locked && !lock.isPending && <State tone="ready">{say("admin.copier.lock.right", { n: trial.runsOn ?? 0 })}</State>}
-      {lock.isSuccess && !lock.data.trial?.locked && <State tone="needs">{say("admin.copier.lock.wrong")}</State>}
+      {!isCounted && <Text size="sm">{say("admin.copier.trial.hint")}</Text>}
+      {control === "none" && <Text size="sm">{say("admin.copier.uncharged")}</Text>}
+      {comparedParts.map((part) => running !== part && <PartResult key={part} part={part} trial={trial} />)}
+      {trial?.locked && running !== "stopped" && <State tone="ready">{say("admin.copier.lock.right", { n: trial.runsOn ?? 0 })}</State>}
+      {run.isSuccess && run.variables === "stopped" && !run.data.trial?.locked && <Needs>{say("admin.copier.lock.wrong")}</Needs>}
       <Group gap="xs">
-        <Button
-          variant={isRight ? "default" : "filled"}
-          leftSection={<IconCopy size={18} aria-hidden />}
-          loading={count.isPending}
-          disabled={lock.isPending}
-          onClick={() => count.mutate()}
-        >
-          {say("admin.copier.trial.start")}
-        </Button>
-        {isRight && copier.interface === "coin-box" && (
-          <Button
-            variant={trial.locked ? "default" : "filled"}
-            leftSection={<IconLock size={18} aria-hidden />}
-            loading={lock.isPending}
-            disabled={count.isPending}
-            onClick={() => lock.mutate()}
-          >
-            {say("admin.copier.lock")}
-          </Button>
-        )}
+        {button("counted", say("admin.copier.trial.start"), isCounted)}
+        {further.map((part) => button(part, say(`copier.trial.start.${part}`), trial?.[part] !== undefined))}
+        {isCounted && copier.interface === "coin-box" && button("stopped", say("admin.copier.lock"), trial.locked === true)}
       </Group>
-      {count.isPending && <Text role="status">{say("admin.copier.trial.now")}</Text>}
-      {lock.isPending && <Text role="status">{say("admin.copier.lock.now")}</Text>}
-      <ProblemNotice error={count.error ?? lock.error} />
+      {running && <Text role="status">{say(running === "stopped" ? "admin.copier.lock.now" : `copier.trial.now.${running}`)}</Text>}
+      <ProblemNotice error={run.error} />
     </Stack>
   );
 }
+
+function PartResult({ part, trial }: { readonly part: ComparedPart; readonly trial: CopierView["trial"] }) {
+  const { say } = useWords();
+  const result = part === "counted" ? trial : trial?.[part];
+  if (!result) return null;
+  const { isRight, text } = describeTrial(say, part, result);
+  if (isRight) return <State tone="ready">{text}</State>;
+  return (
+    <Needs>
+      <b>{say(`copier.price.${priceOf[part]}`)}</b> — {text}
+    </Needs>
+  );
+}
+
+const priceOf = { counted: "copy", color: "copy-color", scan: "scan", a3: "a3" } as const;

@@ -12,6 +12,7 @@ import { Aside, type AsideControls, useBeside } from "./aside.tsx";
 import { copiersAsked } from "./asking.ts";
 import { Anew } from "./conflict.tsx";
 import { CopierCodes } from "./copier-codes.tsx";
+import { CopierCounters } from "./copier-counters.tsx";
 import { CopierForm } from "./copier-form.tsx";
 import { CopierTrial } from "./copier-trial.tsx";
 import { Failed } from "./failed.tsx";
@@ -48,6 +49,7 @@ export function Copiers() {
           <>
             {(chosen.interface === "counters" || chosen.interface === "coin-box") && <CopierTrial copier={chosen} />}
             {chosen.interface === "codes" && <CopierCodes copier={chosen} />}
+            {chosen.interface !== "none" && <CopierCounters copier={chosen} />}
             <Anew key={chosen.name}>
               {(anew) => <CopierForm copier={chosen} profiles={data?.profiles ?? []} done={beside.close} anew={anew} />}
             </Anew>
@@ -101,5 +103,10 @@ function columnsIn({ say }: Words, addressOf: AsideControls["addressOf"]): Colum
       ),
     },
     { key: "terminal", head: say("admin.copier.terminal"), text: ({ terminal = "" }) => terminal },
+    {
+      key: "proof",
+      head: say("admin.copier.proof"),
+      text: (copier) => (copier.interface === "none" ? "" : say(`copier.proof.${copier.proof}`)),
+    },
   ];
 }

@@ -47,6 +47,7 @@ const fixes: Readonly<Record<string, (subject: string) => Fix>> = {
   "coins-unclaimed": () => ({ at: "/admin/cash-desk", key: "admin.fix.coins" }),
   "copier-alarm": copier,
   "copier-elsewhere": copier,
+  "copier-profile": copier,
   "device-absent": terminal,
   "device-failed": terminal,
   "device-ambiguous": terminal,

@@ -1,16 +1,42 @@
 // Routes of copiers beside terminals: set up, tried, and played in the demonstration.
 import { z } from "zod";
-import { codeResets, copierControls, copierFunctions, copierInterfaces } from "../../domain/copier.ts";
+import {
+  codeResets,
+  copierControls,
+  copierFunctions,
+  copierInterfaces,
+  counterFeatures,
+  proofs,
+  trialParts,
+  trialPrices,
+} from "../../domain/copier.ts";
 import { type BoxId, type CopierName, namePattern } from "../../domain/ids.ts";
 import { routes } from "./route.ts";
 import { done, priceName, printerName, terminalName, time, version } from "./shapes.ts";
 
 const operator = { who: "operator" as const };
 
-const trial = z.object({
+const support = {
+  proof: z.enum(proofs).meta({ description: "evidence for the profile: a recording of a real device, other programs, or none" }),
+  counters: z
+    .record(z.enum(counterFeatures), z.enum([...proofs, "unknown"]))
+    .meta({ description: "what is counted apart, each with its evidence; unknown: it is not" }),
+};
+
+const trialResult = z.object({
   at: time,
   made: z.int(),
   counted: z.int(),
+  /** Other prices that the same pages moved: the trial has failed. */
+  alsoMoved: z.array(z.enum(trialPrices)).readonly().exactOptional(),
+  /** A3 only: by how much the counter of all copies moved. */
+  total: z.int().exactOptional(),
+});
+
+const trial = trialResult.extend({
+  color: trialResult.exactOptional(),
+  scan: trialResult.exactOptional(),
+  a3: trialResult.exactOptional(),
   /** True where it stopped early when it was closed. */
   locked: z.literal(true).exactOptional(),
   /** Number of sheets that it still put out after it was closed. */
@@ -32,6 +58,12 @@ export const copierView = z
     /** Box that counts it. */
     box: z.string().exactOptional(),
     control: z.enum(copierControls).meta({ description: "how far it is controlled, as its trial copies showed" }),
+    ignoreScans: z.boolean().exactOptional(),
+    ...support,
+    /** True once `counters` come from the machine or its file; until then they are those of most models. */
+    countersFound: z.boolean(),
+    /** Profile that would count more at this machine. */
+    betterProfile: z.string().exactOptional(),
     trial: trial.exactOptional(),
     /** Since when it does not answer the box that was asked. */
     silentSince: time.exactOptional(),
@@ -59,7 +91,15 @@ export const copierRoutes = routes({
     answer: z.object({
       copiers: z.array(copierView),
       /** Profiles to choose from, by interface. */
-      profiles: z.array(z.object({ interface: z.enum(copierInterfaces), name: z.string(), title: z.string() })),
+      profiles: z.array(
+        z.object({
+          interface: z.enum(copierInterfaces),
+          name: z.string(),
+          title: z.string(),
+          brands: z.array(z.string()).readonly(),
+          ...support,
+        }),
+      ),
       /** Boxes that can count a copier; `here`: the one that answers. */
       boxes: z.array(z.object({ id: z.string(), name: z.string(), here: z.boolean() })),
     }),
@@ -77,6 +117,7 @@ export const copierRoutes = routes({
       profile: z.string().trim().max(64).exactOptional(),
       module: z.string().trim().max(253).exactOptional(),
       price: orNone(priceName),
+      ignoreScans: z.boolean().exactOptional().meta({ description: "leave its scan counter out, where copies move it too" }),
       box: z
         .uuid()
         .transform((value) => value as BoxId)
@@ -97,7 +138,13 @@ export const copierRoutes = routes({
     summary:
       "Compare copies that somebody makes now with what is counted; answers when they are. `stopped`: it is closed with the first, to see whether that locks it",
     params,
-    body: z.strictObject({ part: z.enum(["counted", "stopped"]).default("counted"), made: z.int().min(1).max(50).default(3) }),
+    body: z.strictObject({
+      part: z
+        .enum(trialParts)
+        .default("counted")
+        .meta({ description: "counted: black copies on A4; color: colour copies; scan: scanned pages; a3: black copies on A3" }),
+      made: z.int().min(1).max(50).default(3),
+    }),
     answer: copierView,
   },
   "GET /api/v1/copiers/{copier}/codes": {
@@ -122,6 +169,9 @@ export const copierRoutes = routes({
       people: z.int(),
       pages: z.int(),
       unknown: z.array(z.string()),
+      /** Heads that were not understood, and codes whose row has no numbers: neither is charged. */
+      unreadColumns: z.array(z.string()).readonly().exactOptional(),
+      unreadCodes: z.array(z.string()).readonly().exactOptional(),
       /** True where the file was read before, and others since: nothing is charged. */
       repeat: z.literal(true).exactOptional(),
     }),

@@ -9,10 +9,6 @@ export const canonCodes: CodeMaker = {
   list: (people) => [["Department ID", "PIN"], ...people.map(({ id, pin }) => [id, pin])],
   keyOf: ({ id }) => id,
   codeHead: /^(department|dept\.?) ?id$/i,
-  heads: {
-    copy: [/^(black ?& ?white|b ?& ?w|mono).*cop(y|ies)/i, /^cop(y|ies).*(black|b ?& ?w)/i],
-    "copy-color": [/^colou?r.*cop(y|ies)/i, /^cop(y|ies).*colou?r/i],
-    scan: [/^(black|b ?& ?w|colou?r).*scan/i, /^scan/i],
-    fax: [/^fax/i],
-  },
+  proof: "none",
+  proofs: { copies: "none", color: "none", sizes: "none", scans: "none", faxesSent: "none" },
 };

@@ -1,5 +1,5 @@
-// Profile of a maker's user codes: the list that its copiers load, and the columns of the counters that they save.
-import type { CounterName } from "../counts.ts";
+// Profile of a maker's user codes: the list that its copiers load, and the column that names a user in the counters that they save.
+import type { CounterFeature, Proof } from "../../domain/copier.ts";
 
 /** Digits that a user types at copiers. */
 export interface CopierCode {
@@ -27,6 +27,7 @@ export interface CodeMaker {
   /** Text in the column of `codeHead` for a person. */
   readonly keyOf: (person: CodedPerson) => string;
   readonly codeHead: RegExp;
-  /** Heads of each counter: all columns of the first pattern that fits any are added up. */
-  readonly heads: Readonly<Partial<Record<CounterName, readonly RegExp[]>>>;
+  /** Evidence for the heads of its file, and for each thing that they count. */
+  readonly proof: Proof;
+  readonly proofs: Readonly<Partial<Record<CounterFeature, Proof>>>;
 }

@@ -8,10 +8,6 @@ export const konicaMinoltaCodes: CodeMaker = {
   // The password is not told again.
   keyOf: ({ login }) => login,
   codeHead: /^account name$/i,
-  heads: {
-    copy: [/^copy.*black/i],
-    "copy-color": [/^copy.*(full|single|2|two).*colou?r/i],
-    scan: [/^scan.*(black|colou?r)/i, /^scan/i],
-    fax: [/^fax.*(tx|send|total)/i],
-  },
+  proof: "none",
+  proofs: { copies: "none", color: "none", sizes: "none", scans: "none", faxesSent: "none" },
 };

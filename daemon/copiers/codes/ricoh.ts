@@ -6,11 +6,7 @@ export const ricohCodes: CodeMaker = {
   title: "Ricoh",
   list: (people) => [["User Code", "Name", "Key Display"], ...people.map(({ code, name, login }) => [code, name, login])],
   keyOf: ({ code }) => code,
-  codeHead: /^(user|code utilisateur|user code)$/i,
-  heads: {
-    copy: [/^(copier|copy|copie).*(black|b ?& ?w|n ?& ?b)/i],
-    "copy-color": [/^(copier|copy|copie).*(colou?r|couleur)/i],
-    scan: [/^scan.*(black|b ?& ?w|colou?r|n ?& ?b|couleur)/i, /^scan/i],
-    fax: [/^fax.*(transmission|tx|send)/i, /^fax.*(total|black|b ?& ?w)/i],
-  },
+  codeHead: /^(user|user code|utilisateur|code utilisateur)$/i,
+  proof: "programs",
+  proofs: { copies: "programs", color: "programs", sizes: "programs", scans: "programs", faxesSent: "programs" },
 };

@@ -1,11 +1,19 @@
 // Any machine with the Printer MIB (RFC 3805): all sides of its life. No colours, which would be guessed.
-import type { Maker } from "./contract.ts";
+import type { CounterLayout, Maker } from "./contract.ts";
+
+const layout: CounterLayout = {
+  name: "standard",
+  proof: "recording",
+  proofs: {},
+  countsPrints: true,
+  unchanged: ["copy"],
+  locate: () => ({ copies: ["1.3.6.1.2.1.43.10.2.1.4.1.1"] }),
+};
 
 export const standard: Maker = {
   name: "standard",
   title: "Printer MIB",
   objects: "1.3.6.1",
   lateMs: 10_000,
-  countsPrints: true,
-  instances: { copies: ["1.3.6.1.2.1.43.10.2.1.4.1.1"] },
+  layouts: [layout],
 };

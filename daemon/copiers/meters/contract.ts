@@ -12,5 +12,5 @@ export interface CopierMeter {
   /** Time by which its counters may lag behind the paper. */
   readonly lateMs: number;
   /** The counters know no functions: what is printed there moves them, too. */
-  readonly countsPrints?: true;
+  readonly countsPrints?: boolean;
 }

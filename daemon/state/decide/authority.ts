@@ -153,6 +153,7 @@ export const needs: { readonly [N in CommandName]: Need } = {
   "give-copier-codes": "administrator",
   // A box sees what its copiers count, as it sees what its printers print.
   "book-copies": "nothing",
+  "report-copier": "nothing",
   "set-reader-profile": "administrator",
   "add-screen": "administrator",
   "remove-screen": "administrator",

@@ -5,6 +5,7 @@ import { isName } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Command } from "../commands.ts";
 import { keys } from "../keys.ts";
+import { fullCopierTrialFrom, levelOf } from "../levels.ts";
 import type { Stamp, View } from "../view.ts";
 import { withoutEmpty } from "./emptied.ts";
 import { audit } from "./users.ts";
@@ -12,13 +13,17 @@ import { isStale, nextVersion } from "./versions.ts";
 
 const unknown = (kind: string, name: string): Refusal => refuse("no-such-thing", { kind, name });
 
+const usesFullTrial = ({ ignoreScans, trial }: Partial<Copier>): boolean =>
+  ignoreScans === true || (trial?.color ?? trial?.scan ?? trial?.a3) !== undefined;
+
 /** Adds or changes a copier. A new one is counted by the box that saves it, unless another is named. */
 export function setCopier(command: Command<"set-copier">, view: View, { box }: Stamp): Copier | Refusal {
   const { name } = command.copier;
   if (!isName(name)) return refuse("bad-input", { field: "copier", detail: "name" });
+  if (usesFullTrial(command.copier) && levelOf(view.get(keys.meta)) < fullCopierTrialFrom) return refuse("upgrade-under-way");
   const before = view.get(keys.copier(name));
   if (isStale(command, before)) return refuse(command.version === 0 ? "already-exists" : "changed-meanwhile", { kind: "copier", name });
-  const { trial, ...known } = before ?? {};
+  const { trial, found, ...known } = before ?? {};
   const copier = withoutEmpty<Copier>({ interface: "none", box, ...known, ...command.copier, version: nextVersion(before) });
   if (copier.address === undefined) return refuse("bad-input", { field: "address", detail: "host" });
   const { terminal, printer, price } = copier;
@@ -27,13 +32,28 @@ export function setCopier(command: Command<"set-copier">, view: View, { box }: S
   if (printer !== undefined && !view.get(keys.printer(printer))) return unknown("printer", printer);
   if (price !== undefined && !view.get(keys.price(price))) return unknown("price", price);
   // Trial copies say nothing of another machine, or of another way to count.
-  const isSame = (["address", "interface", "profile", "module"] as const).every((field) => before?.[field] === copier[field]);
+  const isSame = (["address", "interface", "profile", "module", "ignoreScans"] as const).every(
+    (field) => before?.[field] === copier[field],
+  );
   const movedAt = before && before.box !== copier.box ? view.at : undefined;
-  const saved = { ...copier, ...defined({ movedAt, trial: command.copier.trial ?? (isSame ? trial : undefined) }) };
+  const saved = {
+    ...copier,
+    ...defined({ movedAt, trial: command.copier.trial ?? (isSame ? trial : undefined), found: isSame ? found : undefined }),
+  };
   view.put(keys.copier(name), saved);
   view.put(keys.config, (view.get(keys.config) ?? 0) + 1);
   audit(view, command, "copier set", name, saved.interface);
   return saved;
+}
+
+/** Records the counters that a box found. The copier's version stays, so that a form which is open can still be saved. */
+export function reportCopier({ copier: name, version, found }: Command<"report-copier">, view: View): { done: true } | Refusal {
+  const copier = view.get(keys.copier(name));
+  if (!copier) return unknown("copier", name);
+  if (copier.version !== version) return { done: true };
+  view.put(keys.copier(name), { ...copier, found });
+  view.put(keys.config, (view.get(keys.config) ?? 0) + 1);
+  return { done: true };
 }
 
 /** Removes a copier from the state; refuses an unknown one. */

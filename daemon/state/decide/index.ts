@@ -33,7 +33,7 @@ import {
   seeSession,
   setCode,
 } from "./credentials.ts";
-import { giveCopierCodes, removeCopier, setCopier } from "./copiers.ts";
+import { giveCopierCodes, removeCopier, reportCopier, setCopier } from "./copiers.ts";
 import { bookCopies } from "./copies.ts";
 import { countPrints } from "./counted-prints.ts";
 import { declareDead } from "./dead.ts";
@@ -287,6 +287,7 @@ const deciders: { readonly [N in CommandName]: (command: Command<N>, view: View,
   "remove-terminal": removeTerminal,
   "set-copier": setCopier,
   "remove-copier": removeCopier,
+  "report-copier": reportCopier,
   "give-copier-codes": giveCopierCodes,
   "book-copies": bookCopies,
   "set-reader-profile": setReaderProfile,

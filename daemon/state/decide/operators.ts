@@ -48,6 +48,7 @@ const needed: { readonly [N in CommandName]?: Permission | "none" } = {
   "recall-allowance": "none",
   drain: "none",
   "book-copies": "none",
+  "report-copier": "none",
   "add-user": "people.change",
   "change-user": "people.change",
   "close-user": "people.change",

@@ -43,6 +43,25 @@ test("an uploaded file is charged; an older one is refused with an alarm, until 
   assert.deepEqual((await upload(30)).json, { people: 1, pages: 0, unknown: ["99"], repeat: true });
 });
 
+test("a file in which nothing is understood is refused and changes nothing; A3 in a good one costs A3", async (t) => {
+  const { it, list, booked, call } = await ricoh(t);
+  const code = /^\d{8}/m.exec(await list())?.[0];
+  const send = (...lines: readonly string[]) =>
+    ask(it.web, "POST", path, { raw: lines.join("\r\n"), headers: { "content-type": "application/octet-stream" } });
+  const view = async () => (await call("GET", "copiers")).json.copiers[0];
+  const heads = "User,Black & WhiteTotal(Copier/Document Server),Black & White(Large size)(Copier/Document Server),Agrafes";
+  for (const lines of [["User,Kopien", `${code},4`], [heads], [heads, `[${code}],many,0,0`]])
+    assert.equal((await send(...lines)).status, 400);
+  assert.match((await send(heads, "[77],4,0,0")).text, /No code in this file belongs to a user: 77/);
+  assert.equal((await view()).control, "none");
+
+  const { json } = await send(heads, `[${code}],5,2,-`, "[77],?,0,0");
+  assert.deepEqual(json, { people: 1, pages: 5, unknown: [], unreadColumns: ["Agrafes"], unreadCodes: ["77"] });
+  assert.deepEqual(await booked(1), [["copy", 5, "ann", 3 * 500 + 2 * 1_000, undefined]]);
+  const { counters } = await view();
+  assert.deepEqual([counters.sizes, counters.color, counters.scans], ["programs", "unknown", "unknown"]);
+});
+
 test("outside the printer's hours the list is whole, and a file is charged without a review", async (t) => {
   const { world, by, list, upload, booked } = await ricoh(t);
   const inThreeDays = ((new Date().getUTCDay() + 2) % 7) + 1;

@@ -1,36 +1,26 @@
 // Tests what a running copier charges and what it must not: prints, faxes that came in, counters that dip, a trial that failed.
 import assert from "node:assert/strict";
-import { type TestContext, test } from "node:test";
-import { afterLook } from "../../../daemon/copiers/attribution.ts";
-import type { Copier } from "../../../daemon/domain/copier.ts";
+import { test } from "node:test";
 import type { BoxId, PrinterName, TerminalName } from "../../../daemon/domain/ids.ts";
 import type { Job } from "../../../daemon/domain/job.ts";
 import { keys } from "../../../daemon/state/keys.ts";
-import { type layouts, startCopier } from "../../fakes/copier.ts";
 import { needs } from "../../setup/tools.ts";
 import { printed } from "../state/school.ts";
-import { goodTrial, library, servedCopier } from "./served-copiers.ts";
+import { goodTrial, library, servedCopier, servedMachine } from "./served-copiers.ts";
 
 const skip = needs("snmpd");
 const [hall, terminal] = ["hall" as PrinterName, "hall" as TerminalName];
 
-/** A maker's machine, which is the printer in the hall and is counted by SNMP. */
-async function counted(t: TestContext, profile: keyof typeof layouts, more: Partial<Copier> = {}) {
-  const machine = await startCopier(profile);
-  const starting = servedCopier(t, { interface: "counters", profile, printer: hall, trial: goodTrial, ...more }, machine.port);
-  const place = await starting.finally(() => t.after(() => machine.close()));
-  const status = async () => (await place.call("GET", "copiers")).json.copiers[0];
-  return { ...place, machine, status };
-}
-
 const findingsOf = async ({ call }: Pick<Awaited<ReturnType<typeof servedCopier>>, "call">): Promise<string> =>
   (await call("GET", "findings")).text;
 
-for (const profile of ["hp", "xerox", "standard"] as const)
+for (const profile of ["hp", "xerox-totals", "standard"] as const)
   test(`${profile}: a print that begins and ends between two looks is no copy, and the next visitor pays only theirs`, {
     skip,
   }, async (t) => {
-    const { it, world, by, ann, clock, machine, signIn, passUntil, record, booked } = await counted(t, profile);
+    const { it, world, by, ann, clock, machine, signIn, passUntil, record, booked } = await servedMachine(t, profile, {
+      profile: profile.replace("-totals", ""),
+    });
     const { id } = it.box.hold("Essay", ann);
     const reservation = world.must({ name: "reserve", by, job: id, printer: hall, settler: it.box.deps.box }).id;
     const job = world.get(keys.job(id)) as Job;
@@ -50,7 +40,7 @@ for (const profile of ["hp", "xerox", "standard"] as const)
   });
 
 test("a counter that dips and returns is an alarm while it is low, and charges only what was made", { skip }, async (t) => {
-  const place = await counted(t, "kyocera");
+  const place = await servedMachine(t, "kyocera");
   const { machine, signIn, passUntil, record, booked, status } = place;
   await signIn();
   await machine.set({ copy: 0 });
@@ -63,7 +53,7 @@ test("a counter that dips and returns is an alarm while it is low, and charges o
 });
 
 test("counters that stay low are believed after trial copies; the pages in between are listed", { skip }, async (t) => {
-  const { machine, signIn, passUntil, during, record, booked, status, call, copiers } = await counted(t, "kyocera");
+  const { machine, signIn, passUntil, during, record, booked, status, call, copiers } = await servedMachine(t, "kyocera");
   await machine.set({ copy: 0 });
   await passUntil("the alarm", () => record()?.alarm !== undefined);
   await machine.press({ copy: 4 });
@@ -84,7 +74,7 @@ test("counters that stay low are believed after trial copies; the pages in betwe
 });
 
 test("a fax that is sent is the visitor's; one that comes in is counted for no user", { skip }, async (t) => {
-  const { machine, signIn, booked, call, jobs } = await counted(t, "kyocera");
+  const { machine, signIn, booked, call, jobs } = await servedMachine(t, "kyocera");
   await call("PUT", "prices/default", { copier: { fax: 1_000 } });
   await signIn();
   await machine.press({ fax: 2 });
@@ -97,15 +87,8 @@ test("a fax that is sent is the visitor's; one that comes in is counted for no u
   assert.deepEqual([jobs()[1]?.service, jobs()[1]?.price], ["fax", undefined]);
 });
 
-test("a stored look that knows no received faxes goes on with its copies, without an alarm", () => {
-  const stored = { visits: [], unbooked: [], look: { at: 0, counts: { copy: 10, scan: 50, fax: 90 } } };
-  const counts = { copy: 12, scan: 10, fax: 400, "fax-in": 90 };
-  const { alarm, unbooked } = afterLook(stored, { at: 1, counts, lateMs: 0, control: "counted", hasPrinted: false });
-  assert.deepEqual([alarm, unbooked.map(({ service, mono }) => [service, mono])], [undefined, [["copy", 2]]]);
-});
-
 test("a copier that miscounted its trial copies charges no user, and its pages are listed", { skip }, async (t) => {
-  const { machine, signIn, booked, status } = await counted(t, "kyocera", { trial: { ...goodTrial, counted: 6 } });
+  const { machine, signIn, booked, status } = await servedMachine(t, "kyocera", { trial: { ...goodTrial, counted: 6 } });
   assert.equal((await status()).control, "none");
   await signIn();
   await machine.press({ copy: 2 });

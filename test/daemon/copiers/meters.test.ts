@@ -2,52 +2,92 @@
 import assert from "node:assert/strict";
 import { BlockList } from "node:net";
 import { test } from "node:test";
-import { madeBetween } from "../../../daemon/copiers/counts.ts";
-import { makerNamed } from "../../../daemon/copiers/makers/registry.ts";
+import { afterLook } from "../../../daemon/copiers/attribution.ts";
+import { featuresOf } from "../../../daemon/copiers/counts.ts";
+import { type MadePages, madeBetween, tallyOf } from "../../../daemon/copiers/made-pages.ts";
+import { layoutNamed, makerNamed } from "../../../daemon/copiers/makers/registry.ts";
 import { coinBoxMeter } from "../../../daemon/copiers/meters/coin-box.ts";
 import { proposeMaker, snmpMeter } from "../../../daemon/copiers/meters/snmp.ts";
+import type { CopierRecord } from "../../../daemon/copiers/record.ts";
 import { tryCopier } from "../../../daemon/copiers/trial.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { systemRandom } from "../../../daemon/runtime/random.ts";
 import { openIoModule } from "../../../devices/index.ts";
-import { layouts, startCopier } from "../../fakes/copier.ts";
+import { startCopier } from "../../fakes/copier.ts";
+import type { layouts } from "../../fakes/copier-layouts.ts";
 import { startModule } from "../../fakes/io-module.ts";
 import { needs } from "../../setup/tools.ts";
 
-const signal = AbortSignal.timeout(60_000);
+const signal = new AbortController().signal;
 
-const copies = { service: "copy", mono: 5, color: 2 };
-const scans = { service: "scan", mono: 4, color: 0 };
-const sent = { service: "fax", mono: 3, color: 0 };
-const received = { service: "fax", mono: 6, color: 0, received: true };
-/** The same pages as each maker's counters tell them. The last three count all sides on paper as one. */
-const told: Readonly<Record<keyof typeof layouts, readonly object[]>> = {
-  kyocera: [copies, scans, sent, received],
-  ricoh: [copies, scans, sent, received],
-  canon: [copies, scans, received],
-  "konica-minolta": [copies, scans],
-  hp: [{ service: "copy", mono: 21, color: 2 }],
-  xerox: [{ service: "copy", mono: 21, color: 2 }],
-  standard: [{ service: "copy", mono: 23, color: 0 }],
+const pages = [{ copy: 5, "copy-color": 2 }, { "copy-a3": 3 }, { "copy-color-a3": 1, scan: 4, fax: 3 }, { "fax-in": 6 }];
+const bySize = "5 a4, 2 colour a4, 3 a3, 1 colour a3";
+const byColor = "8 a4, 3 colour a4";
+const everything = `${bySize}; 4 scan; 3 fax; 6 fax in`;
+
+/** For each machine: the profile that is proposed, and what it makes of `pages`. Totals take the faxes that came in for copies. */
+const expected: Readonly<Record<keyof typeof layouts, readonly [profile: string, pages: string]>> = {
+  kyocera: ["kyocera", everything],
+  "kyocera-black": ["kyocera", "11 a4; 4 scan; 3 fax; 6 fax in"],
+  "konica-minolta": ["konica-minolta", `${bySize}; 4 scan`],
+  rebranded: ["konica-minolta", `${bySize}; 4 scan`],
+  ricoh: ["ricoh", everything],
+  "ricoh-black": ["ricoh", "11 a4"],
+  canon: ["canon", `${bySize}; 4 scan; 6 fax in`],
+  "canon-scanning-copies": ["canon", `${bySize}; 15 scan; 6 fax in`],
+  "canon-named": ["canon", `${bySize}; 4 scan`],
+  "canon-totals": ["canon", "11 a4, 2 colour a4, 3 a3, 1 colour a3"],
+  xerox: ["xerox", `${bySize}; 4 scan`],
+  "xerox-totals": ["xerox", "11 a4, 2 colour a4, 3 a3, 1 colour a3"],
+  fujifilm: ["fujifilm", `${bySize}; 4 scan`],
+  hp: ["hp", "14 a4, 3 colour a4"],
+  "hp-laser": ["hp", everything],
+  samsung: ["samsung", everything],
+  sharp: ["sharp", `${byColor}; 4 scan`],
+  "sharp-black": ["sharp", "11 a4; 4 scan"],
+  toshiba: ["toshiba", everything],
+  "oki-mc7xx": ["toshiba", everything],
+  oki: ["oki", `${bySize}; 4 scan; 6 fax in`],
+  epson: ["epson", `${bySize}; 6 fax in`],
+  lexmark: ["lexmark", everything],
+  dell: ["lexmark", everything],
+  brother: ["brother", `${byColor}; 4 scan; 6 fax in`],
+  standard: ["standard", "17 a4"],
 };
 
-for (const maker of Object.keys(layouts) as (keyof typeof layouts)[])
-  test(`${maker}: its machine is recognised, and its functions are told apart as far as it counts them`, {
-    skip: needs("snmpd"),
-  }, async (t) => {
-    const copier = await startCopier(maker);
+for (const [machine, [profile, counted]] of Object.entries(expected))
+  test(`${machine}: its profile is proposed, and tells pages apart as far as the machine does`, { skip: needs("snmpd") }, async (t) => {
+    const copier = await startCopier(machine as keyof typeof layouts);
     t.after(() => copier.close());
     const deps = { clock: systemClock, random: systemRandom, access: { community: "public", port: copier.port } };
     const proposed = await proposeMaker("127.0.0.1", deps, signal);
-    assert.equal(proposed.name, maker);
+    assert.equal(proposed.name, profile);
     const meter = snmpMeter("127.0.0.1", proposed, deps);
-    const before = await meter.read(signal);
-    await copier.press({ copy: 5, "copy-color": 2, scan: 4, fax: 3, "fax-in": 6, print: 10 });
-    const after = await meter.read(signal);
-    assert.deepEqual(madeBetween(before, after), told[maker]);
+    let counts = await meter.read(signal);
+    const { proofs } = layoutNamed(counts.layout) ?? assert.fail("no layout");
+    for (const feature of featuresOf(counts, meter.countsPrints)) assert.ok(proofs[feature], `no evidence is named for ${feature}`);
+    /** Makes pages, and describes what is counted. */
+    const make = async (...presses: readonly Parameters<typeof copier.press>[0][]): Promise<string> => {
+      let record: CopierRecord = { visits: [], unbooked: [], look: { at: 0, counts } };
+      for (const press of presses) {
+        await copier.press(press);
+        counts = await meter.read(signal);
+        record = afterLook(record, { at: 1, counts, lateMs: 0, control: "counted", hasPrinted: false });
+      }
+      return record.unbooked.map(describePages).join("; ");
+    };
+    assert.equal(await make(...pages), counted);
+    if (!meter.countsPrints) assert.equal(await make({ copy: 2, print: 10, "print-a3": 4 }).then((text) => text.split(";")[0]), "2 a4");
     await copier.set({ copy: 3 });
-    assert.equal(madeBetween(after, await meter.read(signal)), "backwards");
+    assert.equal(madeBetween(counts, await meter.read(signal)), "backwards");
   });
+
+function describePages(made: MadePages): string {
+  if (made.service !== "copy") return `${made.mono} ${made.service}${made.received ? " in" : ""}`;
+  return tallyOf(made)
+    .map(({ count, color, size }) => `${count} ${color ? "colour " : ""}${size}`)
+    .join(", ");
+}
 
 test("the profile of another maker finds no counters, and says so", { skip: needs("snmpd") }, async (t) => {
   const copier = await startCopier("ricoh");
@@ -91,8 +131,8 @@ test("an I/O module counts pulses while the box is away, opens the copier, and i
   })();
   const trial = await tryCopier(meter, { part: "stopped", made: 10, clock: systemClock, signal });
   await copying;
-  assert.equal(trial?.locked, true);
-  assert.ok((trial?.runsOn ?? 0) >= 2, `${trial?.runsOn} sheets after the stop`);
+  assert.ok(trial && "locked" in trial);
+  assert.ok((trial.runsOn ?? 0) >= 2, `${trial.runsOn} sheets after the stop`);
   assert.equal(module.isOpen(), false);
 });
 

@@ -6,12 +6,14 @@ import type { CopierVisitHandle } from "../../../daemon/copiers/copier-point.ts"
 import { Copiers } from "../../../daemon/copiers/index.ts";
 import type { CopierRecord } from "../../../daemon/copiers/record.ts";
 import type { Copier } from "../../../daemon/domain/copier.ts";
-import type { CopierName, TerminalName, UserId } from "../../../daemon/domain/ids.ts";
+import type { CopierName, PrinterName, TerminalName, UserId } from "../../../daemon/domain/ids.ts";
 import type { JobRow } from "../../../daemon/domain/ledger.ts";
 import { Guard } from "../../../daemon/printing/printers/drivers/guard.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { systemRandom } from "../../../daemon/runtime/random.ts";
 import { ManualClock } from "../../fakes/clock.ts";
+import { startCopier } from "../../fakes/copier.ts";
+import type { layouts } from "../../fakes/copier-layouts.ts";
 import { ask, furnished } from "../api/asking.ts";
 
 /** Name of the copier in these tests. */
@@ -90,4 +92,13 @@ export async function servedCopier(t: TestContext, copier: Partial<Copier>, snmp
       return jobs().map(({ title, impressions, login, charged, review }) => [title, impressions, login, charged, review]);
     },
   };
+}
+
+/** A maker's machine behind `snmpd`, which is the printer in the hall and is counted by the profile of its layout's name. */
+export async function servedMachine(t: TestContext, layout: keyof typeof layouts, more: Partial<Copier> = {}) {
+  const machine = await startCopier(layout);
+  const copier = { interface: "counters", profile: layout, printer: "hall" as PrinterName, trial: goodTrial, ...more } as const;
+  const place = await servedCopier(t, copier, machine.port).finally(() => t.after(() => machine.close()));
+  const status = async () => (await place.call("GET", "copiers")).json.copiers[0];
+  return { ...place, machine, status };
 }

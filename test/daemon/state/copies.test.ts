@@ -148,8 +148,8 @@ test("rules close a copier: colours refused, a limit of pages for a visit, and w
     { when: { title: "*" }, action: { do: "refuse" } },
   );
   assert.deepEqual(terms(world)?.functions, ["copy", "scan", "fax"]);
-  assert.deepEqual(terms(world, { made: { mono: 19, color: 0 } })?.functions, ["copy", "scan", "fax"]);
-  assert.deepEqual(terms(world, { made: { mono: 20, color: 0 } })?.functions, ["scan", "fax"]);
+  assert.deepEqual(terms(world, { made: [{ color: false, size: "a4", count: 19 }] })?.functions, ["copy", "scan", "fax"]);
+  assert.deepEqual(terms(world, { made: [{ color: false, size: "a4", count: 20 }] })?.functions, ["scan", "fax"]);
   assert.equal(copied(world, "c1", { mono: 20 }).review, undefined);
   assert.equal(copied(world, "c2", { mono: 21 }).review, "copied-without-right");
   assert.equal(copied(world, "c3", { color: 1 }).review, "copied-without-right");

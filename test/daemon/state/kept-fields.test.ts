@@ -332,6 +332,12 @@ const asked: { readonly [N in CommandName]: (world: World, n: number) => Omit<Co
   "set-reader-profile": (_, n) => ({ by, profile: "office", form: { digits: n } }),
   "set-copier": (_, n) => ({ by, copier: { name: copier, address: "192.0.2.30", title: `${n}` } }),
   "remove-copier": () => ({ by, copier }),
+  "report-copier": (world) => ({
+    by,
+    copier,
+    version: (world.get(keys.copier(copier)) as { version: number } | undefined)?.version ?? 1,
+    found: { features: ["copies"] },
+  }),
   "give-copier-codes": (_, n) => ({ by, people: [{ user: amelie, indexes: [`i${n % 3}`] }] }),
   "book-copies": (world, n) => ({
     by: byBox,

@@ -17,6 +17,12 @@ export const frenchNotes: Readonly<Record<string, string>> = {
     "crédit de chaque personne de la liste, en dix-millièmes ; avec `until`",
   "Counters that were set to 0 since the last file: all, or those that are lower now":
     "compteurs remis à zéro depuis le dernier fichier : tous, ou ceux qui ont reculé",
+  "evidence for the profile: a recording of a real device, other programs, or none":
+    "preuve du profil : l'enregistrement d'un vrai appareil, d'autres programmes, ou aucune",
+  "what is counted apart, each with its evidence; unknown: it is not": "ce qui est compté à part, avec sa preuve ; unknown : ne l'est pas",
+  "leave its scan counter out, where copies move it too": "ignorer son compteur de numérisations, si les copies le font aussi avancer",
+  "counted: black copies on A4; color: colour copies; scan: scanned pages; a3: black copies on A3":
+    "counted : copies noires en A4 ; color : copies couleur ; scan : pages numérisées ; a3 : copies noires en A3",
   "Last day of that credit": "dernier jour de ce crédit",
   "Pages for each person of the group; with `span`": "pages de chaque personne du groupe ; avec `span`",
   "People who are given credit": "personnes qui reçoivent un crédit",

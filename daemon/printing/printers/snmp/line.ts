@@ -70,10 +70,10 @@ export class SnmpLine {
     }
   }
 
-  /** Reads the first `most` rows of the columns of one table, also where some are empty. */
-  async rows(columns: readonly string[], most: number): Promise<Rows> {
+  /** Reads the first `most` rows of the columns of one table, also where some are empty. `after`: index of the row before them. */
+  async rows(columns: readonly string[], most: number, after?: string): Promise<Rows> {
     const rows = new Map<string, Value[]>();
-    let open = columns.map((column, place) => ({ column, place, at: column }));
+    let open = columns.map((column, place) => ({ column, place, at: after === undefined ? column : `${column}.${after}` }));
     for (let n = 0; n < most && open.length > 0; n++) {
       const told = await this.#next(open.map(({ at }) => at));
       open = open.flatMap((one, i) => {

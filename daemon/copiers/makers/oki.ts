@@ -1,0 +1,27 @@
+// OKI's own multifunction printers: copies by colour, each large and small.
+import { type CounterLayout, enterprises, type Maker } from "./contract.ts";
+
+const instances = (...columns: readonly number[]): readonly string[] =>
+  columns.map((column) => `${enterprises}.2001.1.1.1.1.11.1.10.170.1.${column}.1`);
+
+const layout: CounterLayout = {
+  name: "oki",
+  proof: "programs",
+  proofs: { copies: "programs", color: "programs", sizes: "programs", scans: "programs", faxesReceived: "programs" },
+  locate: () => ({
+    copy: instances(16, 17),
+    "copy-color": instances(14, 15),
+    "copy:a3": instances(16),
+    "copy-color:a3": instances(14),
+    scan: instances(24),
+    "fax-in": instances(22, 23),
+  }),
+};
+
+export const oki: Maker = {
+  name: "oki",
+  title: "OKI",
+  objects: `${enterprises}.2001`,
+  lateMs: 10_000,
+  layouts: [layout],
+};

@@ -1,0 +1,35 @@
+// Toshiba e-STUDIO, and the OKI MC7xx that Toshiba builds: one column for each function, one row for each colour.
+import { type CounterLayout, enterprises, type Maker } from "./contract.ts";
+
+const columns = { copies: 4, faxesPrinted: 7, networkScans: 8, faxScans: 10, largeCopies: 211 } as const;
+const black = [3];
+/** Full colour and two colours. */
+const colors = [1, 2];
+
+const instances = (column: number, rows: readonly number[]): readonly string[] =>
+  rows.map((row) => `${enterprises}.1129.2.3.50.1.3.21.6.1.${column}.1.${row}`);
+
+const layout: CounterLayout = {
+  name: "toshiba",
+  proof: "programs",
+  proofs: { copies: "programs", color: "programs", sizes: "programs", scans: "programs", faxesSent: "programs", faxesReceived: "programs" },
+  assumedSteps: { total: 2, size: 2 },
+  locate: () => ({
+    copy: instances(columns.copies, black),
+    "copy-color": instances(columns.copies, colors),
+    "copy:a3": instances(columns.largeCopies, black),
+    "copy-color:a3": instances(columns.largeCopies, colors),
+    scan: instances(columns.networkScans, [...black, ...colors]),
+    fax: instances(columns.faxScans, black),
+    "fax-in": instances(columns.faxesPrinted, black),
+  }),
+};
+
+export const toshiba: Maker = {
+  name: "toshiba",
+  title: "Toshiba",
+  brands: ["OKI MC7xx"],
+  objects: `${enterprises}.1129`,
+  lateMs: 8_000,
+  layouts: [layout],
+};

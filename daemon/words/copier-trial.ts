@@ -1,0 +1,32 @@
+// Sentences for the result of a copier's trial, the same in the console and on the command line.
+import type { Key } from "./en.ts";
+import type { Values } from "./say.ts";
+
+/** Parts of a trial that compare pages with counters, in their order. */
+export const comparedParts = ["counted", "color", "scan", "a3"] as const;
+export type ComparedPart = (typeof comparedParts)[number];
+
+interface PartResult {
+  readonly made: number;
+  readonly counted: number;
+  readonly alsoMoved?: readonly ("copy" | "copy-color" | "a3" | "scan" | "fax")[];
+  readonly total?: number;
+}
+
+type Say = <K extends Key>(key: K, ...values: Values<K>) => string;
+
+/** Says whether a part went right, and what to tell the operator. */
+export function describeTrial(say: Say, part: ComparedPart, result: PartResult): { readonly isRight: boolean; readonly text: string } {
+  const { made, counted, alsoMoved, total = 0 } = result;
+  if (alsoMoved) {
+    const prices = alsoMoved.map((price) => say(`copier.price.${price}`)).join(", ");
+    const remedy = part !== "scan" && alsoMoved.includes("scan") ? "copier.trial.ignore-scans" : "copier.trial.again";
+    return { isRight: false, text: `${say("copier.trial.also", { prices })} ${say(remedy)}` };
+  }
+  if (part === "a3") {
+    const isRight = [counted, total].every((moved) => moved === made || moved === 2 * made);
+    return { isRight, text: say(isRight ? "copier.trial.right.a3" : "copier.trial.wrong.a3") };
+  }
+  if (made === counted) return { isRight: true, text: say(`copier.trial.right.${part}`, { n: made }) };
+  return { isRight: false, text: `${say("copier.trial.wrong", { made, counted })} ${say("copier.trial.again")}` };
+}
