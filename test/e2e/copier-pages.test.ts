@@ -3,8 +3,9 @@ import { test } from "node:test";
 import { money } from "../../daemon/domain/money.ts";
 import { testDocument } from "../../daemon/printing/printers/calibration.ts";
 import { fill, type Key } from "../../daemon/words/index.ts";
+import { startCopier } from "../fakes/copier.ts";
 import { needs } from "../setup/tools.ts";
-import { printJob, until } from "./box-process.ts";
+import { hallConfig, printJob, until } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
 import { consoleAt } from "./console.ts";
 import { hall, person } from "./hall.ts";
@@ -30,6 +31,7 @@ test("a copier is added, tried with three copies and locked; then a card opens i
   await page.getByLabel(words("admin.copier.address")).fill("simulated:cdi");
   await page.getByLabel(words("admin.copier.interface")).selectOption("coin-box");
   await page.getByLabel(words("admin.copier.module")).fill("127.0.0.1");
+  await page.getByLabel(words("admin.copier.profile")).selectOption("two-lines");
   await picture("copier-form");
   await page
     .getByRole("dialog")
@@ -41,9 +43,9 @@ test("a copier is added, tried with three copies and locked; then a card opens i
   const copy = () => screen.page.getByRole("button", { name: words("kiosk.simulation.copier.copy"), exact: true }).click();
   await page.getByRole("button", { name: words("admin.copier.trial.start") }).click();
   await page.getByText(words("copier.trial.now.counted")).waitFor();
-  const firstCopy = () =>
+  const firstCopy = (press = copy) =>
     until("the copier to open", async () => {
-      const [answer] = await Promise.all([screen.page.waitForResponse("**/kiosk/copies"), copy()]);
+      const [answer] = await Promise.all([screen.page.waitForResponse("**/kiosk/copies"), press()]);
       return answer.ok() ? true : undefined;
     });
   await firstCopy();
@@ -51,6 +53,9 @@ test("a copier is added, tried with three copies and locked; then a card opens i
   await copy();
   await page.getByText(words("copier.trial.right.counted", { n: 3 })).waitFor();
   await page.getByText(words("copier.control.counted")).first().waitFor();
+  await page.getByRole("button", { name: words("copier.trial.start.color") }).click();
+  await firstCopy(() => screen.page.getByRole("button", { name: words("kiosk.simulation.copier.copy-color") }).click());
+  await page.getByText(words("copier.trial.right.color")).waitFor();
   await page.getByRole("button", { name: words("admin.copier.lock") }).click();
   await firstCopy();
   await page.getByText(words("admin.copier.lock.right", { n: 1 })).waitFor();
@@ -110,4 +115,24 @@ test("a copier is added, tried with three copies and locked; then a card opens i
   await page.getByLabel(words("admin.copier.codes.reset")).selectOption("all");
   await read(2);
   await page.getByText(words("admin.copier.codes.done", { n: 2 })).waitFor();
+});
+
+test("the console shows what a machine counts and what is unknown, and why its trial failed", {
+  skip: skip || needs("snmpd"),
+  timeout,
+}, async (t) => {
+  const machine = await startCopier("sharp");
+  t.after(() => machine.close());
+  const { box } = await hall(t, { box: { config: `${hallConfig}snmp:\n  port: ${machine.port}\n` } });
+  await box.quoin("copier", "set", "cdi", "--address", "127.0.0.1", "--interface", "counters", "--profile", "sharp");
+  const { page, picture, accessible } = await consoleAt(t, box, {}, "/admin/copiers?open=cdi");
+  await page.getByText(words("admin.copier.counters.unknown.sizes")).waitFor();
+  await page.getByText(words("admin.copier.counters.expected")).waitFor({ state: "hidden" });
+  await page.getByRole("button", { name: words("admin.copier.trial.start") }).click();
+  await machine.press({ copy: 3, scan: 3 }, 3_000);
+  await page.getByText(words("copier.trial.ignore-scans")).waitFor();
+  await picture("copier-counters");
+  await accessible();
+  await page.setViewportSize({ width: 390, height: 1500 });
+  await picture("copier-counters-phone");
 });
