@@ -223,7 +223,7 @@ export class Copiers {
   }
 }
 
-/** What the operator has set up. A report of its counters does not start a copier anew. */
+/** Describes what the operator has set up. A report of its counters does not start a copier anew. */
 const setupOf = (copier: Copier | undefined): string => JSON.stringify({ ...copier, found: undefined });
 
 const isOpenedAt = (copier: Copier, terminal: TerminalName): boolean =>

@@ -8,7 +8,7 @@ import { type AnyCounter, type CounterAlarm, counterNames, type Counts, maxPages
 export interface Sides {
   readonly mono: number;
   readonly color: number;
-  /** Those among them that are known not to be A4. */
+  /** Sides among them that are known not to be A4. */
   readonly sizes?: Tally;
 }
 
@@ -19,7 +19,7 @@ export interface MadePages extends Sides {
   readonly received?: true;
 }
 
-/** How large paper moves the counters. `isAssumed`: no trial has measured it. `unused`: a trial showed that its sizes are wrong. */
+/** Steps by which large paper moves the counters. `isAssumed`: no trial has measured it. `unused`: a trial showed that its sizes are wrong. */
 export type SizeRule = (LargeSteps & { readonly isAssumed?: true }) | "unused";
 
 const singleSteps: LargeSteps = { total: 1, size: 1 };

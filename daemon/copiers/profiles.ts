@@ -33,7 +33,7 @@ function evidenceOf({ interface: way, profile, found }: Setup): Evidence {
   return layoutNamed(found?.layout) ?? usual;
 }
 
-/** What a copier counts: as it was found in the machine, or until then what its profile counts on most models. */
+/** Tells what a copier counts: as it was found in the machine, or until then what its profile counts on most models. */
 export function supportOf(copier: Setup): CounterSupport {
   const { proof, proofs } = evidenceOf(copier);
   const { found, trial, ignoreScans } = copier;

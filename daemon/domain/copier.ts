@@ -42,7 +42,7 @@ export interface Copier {
   readonly version?: number;
 }
 
-/** What a copier's counters can tell apart. `copies`: from prints. `sizes`: the paper of copies. */
+/** Features that a copier's counters can tell apart. `copies`: from prints. `sizes`: the paper of copies. */
 export const counterFeatures = ["copies", "color", "sizes", "scans", "faxesSent", "faxesReceived"] as const;
 export type CounterFeature = (typeof counterFeatures)[number];
 

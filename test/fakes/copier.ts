@@ -31,9 +31,11 @@ export interface PlayedCopier {
   close(): Promise<void>;
 }
 
+const version1Only = ["[snmp] disableSNMPv2c yes", "[snmp] disableSNMPv3 yes"];
+
 const system = { clock: systemClock, random: systemRandom };
 
-export async function startCopier(maker: keyof typeof layouts): Promise<PlayedCopier> {
+export async function startCopier(maker: keyof typeof layouts, { isVersion1 = false } = {}): Promise<PlayedCopier> {
   const { objects, subtree } = layouts[maker];
   // Each subtree costs a process: only Sharp is also read by the life counter.
   const subtrees = maker === "sharp" ? [subtree, printerMib] : [subtree];
@@ -60,6 +62,7 @@ export async function startCopier(maker: keyof typeof layouts): Promise<PlayedCo
     settings,
     [
       "rocommunity public 127.0.0.1",
+      ...(isVersion1 ? version1Only : []),
       `sysObjectID .${objects}`,
       ...subtrees.map((tree) => `pass_persist -p 1 .${tree} ${program}`),
       "",

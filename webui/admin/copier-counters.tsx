@@ -1,4 +1,4 @@
-// What a copier's counters tell apart, what proves each, and what is unknown.
+// Shows what a copier's counters tell apart, what proves each, and what is unknown.
 import { Stack, Text } from "@mantine/core";
 import type { CopierView } from "../../daemon/api/contract/copiers.ts";
 import { useWords } from "../shared/words.tsx";

@@ -43,7 +43,7 @@ const named: CounterLayout = {
   },
 };
 
-/** For a panel without a counter of copies: black and colour sides of any function, large and small. */
+/** Black and colour sides of any function, large and small, for a panel without a counter of copies. */
 const totals: CounterLayout = {
   name: "canon-totals",
   proof: "programs",

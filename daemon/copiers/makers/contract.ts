@@ -23,7 +23,7 @@ export interface CounterSource {
 export interface CounterLayout {
   /** Unique among all makers: it is stored with each look. A layout that comes to read other counters needs a new name. */
   readonly name: string;
-  /** What it counts on a model that has all of it, with the evidence for each. */
+  /** Features that it counts on a model that has all of them, with the evidence for each. */
   readonly proofs: Readonly<Partial<Record<CounterFeature, Proof>>>;
   /** Evidence for its black copies. */
   readonly proof: Proof;

@@ -17,7 +17,7 @@ const byFunction: CounterLayout = {
   locate: () => ({
     copy: instances(copier, 3),
     "copy-color": instances(copier, 25),
-    // These two count sheets; the engine's count the backs as well.
+    // The copier's large counters count sheets; the engine's count the backs as well.
     "copy:a3": instances(copier, 6),
     "copy-color:a3": instances(copier, 28),
     machine: instances(engine, 1),

@@ -89,6 +89,14 @@ function describePages(made: MadePages): string {
     .join(", ");
 }
 
+test("an agent that speaks only version 1 is recognised and read", { skip: needs("snmpd") }, async (t) => {
+  const copier = await startCopier("lexmark", { isVersion1: true });
+  t.after(() => copier.close());
+  const deps = { clock: systemClock, random: systemRandom, access: { community: "public", port: copier.port } };
+  const { layout, copy, scan } = await snmpMeter("127.0.0.1", await proposeMaker("127.0.0.1", deps, signal), deps).read(signal);
+  assert.deepEqual([layout, copy, scan], ["lexmark", 12_000, 300]);
+});
+
 test("the profile of another maker finds no counters, and says so", { skip: needs("snmpd") }, async (t) => {
   const copier = await startCopier("ricoh");
   t.after(() => copier.close());

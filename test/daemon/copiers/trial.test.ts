@@ -13,10 +13,14 @@ import { quoinHere } from "../cli/quoin.ts";
 import { goodTrial, library, servedMachine } from "./served-copiers.ts";
 
 const skip = needs("snmpd");
-type Place = Awaited<ReturnType<typeof servedMachine>>;
+type ServedMachine = Awaited<ReturnType<typeof servedMachine>>;
 
 /** Runs an act that starts a trial, and makes pages once the trial has taken its first look. */
-async function duringTrial<T>({ copiers, machine, during }: Place, pages: Partial<PlayedCounts>, act: () => Promise<T>): Promise<T> {
+async function duringTrial<T>(
+  { copiers, machine, during }: ServedMachine,
+  pages: Partial<PlayedCounts>,
+  act: () => Promise<T>,
+): Promise<T> {
   const point = (await during(copiers.running(library))) ?? assert.fail("not counted here");
   const trial = point.trial.bind(point);
   point.trial = (run) =>
@@ -31,7 +35,7 @@ async function duringTrial<T>({ copiers, machine, during }: Place, pages: Partia
   return during(act());
 }
 
-const tryPart = async (place: Place, part: TrialPart, made: number, pages: Partial<PlayedCounts>) =>
+const tryPart = async (place: ServedMachine, part: TrialPart, made: number, pages: Partial<PlayedCounts>) =>
   (await duringTrial(place, pages, () => place.call("POST", "copiers/library/trial", { part, made }))).json;
 
 test("a colour copy, a scan and an A3 copy each move their own price; the command line names what is left to try", { skip }, async (t) => {

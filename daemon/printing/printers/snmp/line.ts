@@ -23,6 +23,8 @@ export interface SnmpDeps {
   readonly guard?: Guard;
   /** Session of version 3 with this one agent; absent: it is asked by the community. */
   readonly session?: SnmpSession;
+  /** Limit of questions on one line, for a reader of long tables. */
+  readonly maxQuestions?: number;
 }
 
 /** Packets are lost, and a printer that sleeps answers the second question. */
@@ -97,7 +99,8 @@ export class SnmpLine {
   }
 
   async #next(oids: readonly string[]): Promise<readonly Binding[]> {
-    if (++this.#questions > mostQuestions) throw new Fault("printer-failed", "SNMP answers without end", { retry: "never" });
+    if (++this.#questions > (this.#deps.maxQuestions ?? mostQuestions))
+      throw new Fault("printer-failed", "SNMP answers without end", { retry: "never" });
     const { error, bindings } = await this.#ask(oids);
     if (error === 0) return bindings.length === oids.length ? bindings : [];
     // v1 refuses the whole question for one column that has ended.
