@@ -6,7 +6,6 @@ import type { Config } from "../../config/index.ts";
 import type { Accounting } from "../accounting.ts";
 import type { ScanService } from "../api/deps.ts";
 import type { BoxId, TerminalName } from "../domain/ids.ts";
-import { isRefusal } from "../domain/refusal.ts";
 import type { Scanner } from "../domain/scan.ts";
 import type { Mailer } from "../mail/mailer.ts";
 import type { Secrets } from "../people/secrets.ts";
@@ -102,12 +101,10 @@ async function listenByFtp(parts: ScansStart, scans: Scans, log: Log): Promise<n
       const isRight = await secrets.verifySecret(password, scanner?.ftpHash);
       return isRight && scanner && (await hasAddress(scanner, address)) ? scanner.name : undefined;
     },
-    take: async (scanner, name, document) => {
-      const scan = await scans.take({ scanner, name, document });
-      return isRefusal(scan) ? scan : scan.id;
-    },
-    rename: (scan, name) => scans.rename(scan, name),
-    ...{ clock, log },
+    closed: (port) => parts.printing.guard.at(port),
+    scans,
+    clock,
+    log,
   });
   shutdown.add("ftp", () => listener.close());
   return listener.port;

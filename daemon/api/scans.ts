@@ -1,11 +1,12 @@
 // Scans, for those who set them up, for their owners, and for the screen beside a scanner.
 import { Readable } from "node:stream";
 import { defined } from "../domain/defined.ts";
-import type { CopierName, ScanId, ScannerName, TerminalName } from "../domain/ids.ts";
+import type { CopierName, ScanId, ScannerName, TerminalName, UserId } from "../domain/ids.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
 import { functionOf, type Scanner, type Scanning, serverOf, typedFolder } from "../domain/scan.ts";
 import type { User } from "../domain/user.ts";
 import type { ScanAct } from "../scans/personal-scans.ts";
+import { deliveredName } from "../scans/scan-cut-off.ts";
 import type { Scan } from "../scans/scan-store.ts";
 import { countsScans, scannersOf, targetAt } from "../scans/scanners.ts";
 import type { TerminalScan } from "../scans/terminal-scans.ts";
@@ -85,13 +86,13 @@ export const scanHandlers: Handlers<typeof scanRoutes> = {
     };
   },
 
-  "GET /api/v1/me/scans/{scan}/document": async (deps, { me, params, browser }) => {
+  "GET /api/v1/me/scans/{scan}/document": async (deps, { me, params, browser, language }) => {
     const found = await deps.scans.personal.read(me.id, params.scan, browser.shown("session"));
     if (isRefusal(found)) return found;
     const { scan, document } = found;
     if (!deps.scans.targets(me.id, scan.scanner).includes("portal"))
       return refuse("right-missing", { function: functionOf.portal, name: scan.scanner });
-    return { name: scan.name, type: scan.format, body: Readable.from(document, { objectMode: false }) };
+    return { name: deliveredName(scan, language), type: scan.format, body: Readable.from(document, { objectMode: false }) };
   },
 
   "PUT /api/v1/me/scans/{scan}": (deps, { body, ...call }) => acted(deps, call, { act: "send", to: body.to }),
@@ -146,11 +147,24 @@ function kioskScanView(deps: Deps, terminal: TerminalName, language: Language): 
       state: scan?.state,
       pages: scan?.pages,
       bytes: scan?.bytes,
-      cut: scan?.isCut,
+      cut: scan?.cutReason && (true as const),
+      cutReason: scan?.cutReason,
     }),
+    ...uploadsAt(deps, terminal, user),
     ...(scan?.state === "ready" ? costOf(deps, scan) : {}),
     ...(scan?.refusal ? { sentence: sentence(language, scan.refusal, deps.currency) } : {}),
   };
+}
+
+/** A person who signs in later reads of a broken upload on their page only. */
+const recentUploadMs = 2 * 60_000;
+
+function uploadsAt({ accounting, scans, clock }: Deps, terminal: TerminalName, user: UserId): Pick<KioskScanView, "uploads" | "cutUpload"> {
+  const senders = scannersOf(accounting).filter((each) => each.terminal === terminal && each.ftpHash !== undefined);
+  if (senders.length === 0) return {};
+  const last = scans.all().find((scan) => scan.owner === user && senders.some(({ name }) => name === scan.scanner));
+  const isCut = last?.cutReason === "transfer" && clock.now() - last.at < recentUploadMs;
+  return { uploads: true, ...(isCut ? { cutUpload: last.id } : {}) };
 }
 
 function costOf({ accounting }: Deps, { scanner, user, pages }: TerminalScan): Pick<KioskScanView, "price" | "counted"> {
@@ -208,10 +222,10 @@ function scanningView({ scans }: Deps, { scanners, to, groups = {}, folder, mail
   };
 }
 
-function scanView({ id, name, scanner, at, bytes, pages, isCut, to, faxTo, problem, nextAt, arrived }: Scan): ScanView {
+function scanView({ id, name, scanner, at, bytes, pages, isCut, cutReason, to, faxTo, problem, nextAt, arrived }: Scan): ScanView {
   return {
     ...{ id, name, scanner, at, bytes },
-    ...defined({ pages, cut: isCut }),
+    ...defined({ pages, cut: isCut, cutReason }),
     ...(to === "fax" ? defined({ faxTo }) : defined({ to })),
     ...(arrived ? { arrivedAt: arrived.at } : defined({ problem, nextAt })),
   };

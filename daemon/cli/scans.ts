@@ -22,9 +22,12 @@ const targetVerbs = (scan: Cli, run: RunCommand, language: Language): Cli =>
         const head = (["thing.scan", "thing.scanner", "admin.scans.owner", "admin.scans.state"] as const).map((key) =>
           say(context.language, key),
         );
-        const rows = value.scans.map(({ name, scanner, login, bytes, arrivedAt, nextAt }) => [
+        const rows = value.scans.map(({ name, scanner, login, bytes, arrivedAt, nextAt, cut }) => [
           ...[`${name} (${formatBytes(context.language, bytes)})`, scanner, login ?? say(context.language, "admin.scans.unclaimed")],
-          say(context.language, `admin.scans.state.${arrivedAt !== undefined ? "arrived" : nextAt !== undefined ? "sending" : "waiting"}`),
+          say(
+            context.language,
+            `admin.scans.state.${arrivedAt !== undefined ? "arrived" : nextAt !== undefined ? "sending" : cut ? "cut" : "waiting"}`,
+          ),
         ]);
         return { value, lines: rows.length === 0 ? [say(context.language, "cli.no-scans")] : table(head, rows) };
       }),

@@ -55,6 +55,20 @@ export const noScanning: Scanning = { scanners: [], to: "portal", mailBytes: 10 
 /** Column of the matrix of rights for each destination. */
 export const functionOf: Readonly<Record<ScanTarget, PrinterFunction>> = { portal: "scan-efile", mail: "scan-mail", folder: "scan-file" };
 
+/** Sizes of originals. `any`: all of the glass or the feeder, up to A3 and Ledger. */
+export const scanSizes = ["any", "a4", "a3", "letter", "legal"] as const;
+export type ScanSize = (typeof scanSizes)[number];
+
+/** Reason why the end of a scan is missing. */
+export const cutReasons = [
+  "jam",
+  "scanner", // it stopped, or no longer answers
+  "stopped", // by its owner, at the terminal
+  "limit", // of pages, or of room on the box
+  "transfer", // only a part of the scanner's file came
+] as const;
+export type CutReason = (typeof cutReasons)[number];
+
 /** Reason why a scan has not arrived. */
 export const scanProblems = [
   "folder-away", // the server does not answer

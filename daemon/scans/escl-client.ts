@@ -1,10 +1,13 @@
 // Scans with a scanner that speaks eSCL over HTTP: asks what it can, orders a scan, and fetches page after page.
-import { type IncomingMessage, request as httpRequest } from "node:http";
+import { type IncomingHttpHeaders, type IncomingMessage, request as httpRequest } from "node:http";
 import { type BlockList, connect as connectPlain, isIP, type Socket } from "node:net";
 import { connect as connectTls, type TLSSocket } from "node:tls";
 import { type Refusal, refuse } from "../domain/refusal.ts";
 import type { Clock } from "../runtime/clock.ts";
-import { orderOf, readAbilities, readStatus, type ScannerAbilities, type ScannerStatus, type ScanWish } from "./escl-messages.ts";
+import { judgeMissingPage } from "./escl-feeder.ts";
+import { findQuirks, type ScannerQuirks } from "./escl-quirks.ts";
+import { ScanCutOff } from "./scan-cut-off.ts";
+import { jobIdOf, orderOf, readAbilities, readStatus, type ScannerAbilities, type ScannerStatus, type ScanWish } from "./escl-messages.ts";
 
 export interface EsclParts {
   readonly clock: Clock;
@@ -12,6 +15,8 @@ export interface EsclParts {
   readonly closed: (port: number) => BlockList;
   /** Says whether a certificate may speak for host:port: scanners sign their own. */
   readonly accept: (authority: string, fingerprint: string) => Promise<boolean>;
+  /** Default: `defaultMaxPages`. */
+  readonly maxPages?: number;
 }
 
 /** Scanners asleep need up to 20 s; a page in colour at 300 dpi takes 10 s on the slowest. */
@@ -21,85 +26,133 @@ const mostTextBytes = 1024 * 1024;
 /** A3 in colour at 300 dpi, hardly compressed. */
 const mostPageBytes = 64 * 1024 * 1024;
 /** A feeder that never ends is broken. */
-const mostPages = 2_000;
+const defaultMaxPages = 2_000;
 
 interface EsclRequest {
   readonly method?: "GET" | "POST" | "DELETE";
   readonly body?: string;
   readonly signal: AbortSignal;
+  /** The Host header, where it is not that of the address. */
+  readonly host?: string | undefined;
 }
 
-const notMade = (why: "busy" | "jam" | "silent"): Refusal => refuse("scan-not-made", { detail: `scan-${why}` });
+interface EsclResponse {
+  readonly status: number;
+  readonly headers: IncomingHttpHeaders;
+  readonly body: Buffer;
+}
+
+interface ScannerState {
+  readonly abilities: ScannerAbilities;
+  readonly status: ScannerStatus;
+  readonly quirks: ScannerQuirks;
+}
+
+interface ScanJob {
+  readonly url: URL;
+  readonly isFromFeeder: boolean;
+  readonly quirks: ScannerQuirks;
+  readonly signal: AbortSignal;
+}
+
+const notMade = (why: "busy" | "jam" | "silent" | "size"): Refusal => refuse("scan-not-made", { detail: `scan-${why}` });
+
+const portOf = ({ protocol, port }: URL): number => (port === "" ? (protocol === "https:" ? 443 : 80) : Number(port));
 
 export class EsclScanner {
   readonly #parts: EsclParts;
   readonly #base: URL;
+  /** Value of the Host header. */
+  #host: string;
 
   /** `address` as in the settings of the scanner: http://192.0.2.9/eSCL */
   constructor(address: string, parts: EsclParts) {
     this.#base = new URL(`${address.replace(/\/+$/, "")}/`);
+    this.#host = this.#base.host;
     this.#parts = parts;
-  }
-
-  /** Reads its abilities, and whether it is free. */
-  async look(signal: AbortSignal): Promise<{ readonly abilities: ScannerAbilities; readonly status: ScannerStatus } | Refusal> {
-    const read = async <T>(path: string, reading: (text: string) => T): Promise<T | undefined> => {
-      const { status, body } = await this.#ask(new URL(path, this.#base), { signal }, mostTextBytes);
-      return status === 200 ? reading(body.toString()) : undefined;
-    };
-    try {
-      const abilities = await read("ScannerCapabilities", readAbilities);
-      const status = abilities && (await read("ScannerStatus", readStatus));
-      return abilities && status ? { abilities, status } : refuse("scan-not-made");
-    } catch {
-      return notMade("silent");
-    }
   }
 
   /** Begins a scan and answers its pages, each a JPEG, as they come. The pages throw where it breaks off. */
   async scan(wish: ScanWish, signal: AbortSignal): Promise<AsyncIterable<Uint8Array> | Refusal> {
-    const found = await this.look(signal);
-    if ("refused" in found) return found;
-    const { abilities, status } = found;
-    if (status.isJammed) return notMade("jam");
-    const order = status.isBusy ? undefined : orderOf(wish, abilities, status);
-    if (order === undefined) return status.isBusy ? notMade("busy") : refuse("scan-not-made");
     try {
-      const begun = await this.#ask(new URL("ScanJobs", this.#base), { method: "POST", body: order, signal }, mostTextBytes);
+      const state = await this.#readState(signal);
+      if (!state) return refuse("scan-not-made");
+      const { abilities, status, quirks } = state;
+      if (status.isJammed) return notMade("jam");
+      if (status.isBusy) return notMade("busy");
+      const ticket = orderOf(wish, abilities, status);
+      if (typeof ticket === "string") return ticket === "too-large" ? notMade("size") : refuse("scan-not-made");
+      if (quirks.needsPortInHost) this.#host = `${this.#base.hostname}:${portOf(this.#base)}`;
+      const host = quirks.needsLocalhost ? "localhost" : undefined;
+      const begun = await this.#ask(new URL("ScanJobs", this.#base), { method: "POST", body: ticket.xml, host, signal }, 0);
       if (begun.status === 503 || begun.status === 409) return notMade("busy");
-      const location = begun.location ?? "";
-      if (begun.status !== 201 || !URL.canParse(location, this.#base.href)) return refuse("scan-not-made");
-      // Some scanners name another host than the one that they were asked at.
-      return this.#pages(new URL(new URL(location, this.#base).pathname.replace(/\/*$/, "/"), this.#base), signal);
+      // Only the path counts: scanners name another host than the one that they were asked at, or half an IPv6 address.
+      const path = (begun.headers.location ?? "").replace(/^(https?:)?\/\/[^/]*/i, "");
+      if (begun.status !== 201 || path === "") return refuse("scan-not-made");
+      const url = new URL(this.#base);
+      url.pathname = new URL(path, this.#base).pathname.replace(/\/*$/, "/");
+      return this.#readPages({ url, isFromFeeder: ticket.isFromFeeder, quirks, signal });
     } catch {
       return notMade("silent");
     }
   }
 
-  async *#pages(job: URL, signal: AbortSignal): AsyncGenerator<Uint8Array> {
-    const { clock } = this.#parts;
-    let ended = false;
+  /** undefined: something answers there, but no scanner. */
+  async #readState(signal: AbortSignal): Promise<ScannerState | undefined> {
+    const response = await this.#ask(new URL("ScannerCapabilities", this.#base), { signal }, mostTextBytes);
+    const abilities = response.status === 200 ? readAbilities(response.body.toString()) : undefined;
+    const status = abilities && (await this.#readStatus(signal));
+    return abilities && status && { abilities, status, quirks: findQuirks(abilities.model, response.headers.server) };
+  }
+
+  async #readStatus(signal: AbortSignal): Promise<ScannerStatus | undefined> {
+    const { status, body } = await this.#ask(new URL("ScannerStatus", this.#base), { signal }, mostTextBytes);
+    return status === 200 ? readStatus(body.toString()) : undefined;
+  }
+
+  async *#readPages(job: ScanJob): AsyncGenerator<Uint8Array> {
+    const { clock, maxPages = defaultMaxPages } = this.#parts;
+    let isComplete = false;
     try {
-      for (let pages = 0; pages < mostPages; ) {
-        const until = clock.monotonic() + pageMs;
-        let page = await this.#ask(new URL("NextDocument", job), { signal }, mostPageBytes);
-        while (page.status === 503 && clock.monotonic() < until) {
-          await clock.sleep(busyAgainMs, signal);
-          page = await this.#ask(new URL("NextDocument", job), { signal }, mostPageBytes);
-        }
-        ended = page.status === 404 || page.status === 410;
-        if (ended) return;
-        if (page.status !== 200 || page.body.length === 0) throw new Error(`the scanner answered with HTTP status ${page.status}`);
-        pages++;
-        yield page.body;
+      for (let pages = 0; ; pages++) {
+        const start = clock.monotonic();
+        const page = pages > 0 && !job.isFromFeeder ? await this.#endGlassScan(job) : await this.#readPage(job);
+        isComplete = page === undefined;
+        if (page === undefined) return;
+        if (pages === maxPages) throw new ScanCutOff("limit", `the scan has more than ${maxPages} pages`);
+        const pauseMs = Math.min(busyAgainMs, (clock.monotonic() - start) / 2);
+        yield page;
+        if (job.isFromFeeder && job.quirks.needsPause) await clock.sleep(pauseMs, job.signal);
       }
     } finally {
-      // Without this, the scanner would hold the rest for a user who left.
-      if (!ended) await this.#ask(job, { method: "DELETE", signal: clock.timeout(answerMs) }, mostTextBytes).catch(() => undefined);
+      // Without this, the scanner would stay busy, and hold the rest for a user who left.
+      if (!isComplete || !job.quirks.keepsEndedJobs)
+        await this.#ask(job.url, { method: "DELETE", signal: clock.timeout(answerMs) }, 0).catch(() => undefined);
     }
   }
 
-  async #ask(url: URL, { method = "GET", body, signal }: EsclRequest, mostBytes: number) {
+  /** A glass has one page, so no answer to the request for another one is a failure. */
+  async #endGlassScan({ url, signal }: ScanJob): Promise<undefined> {
+    await this.#ask(new URL("NextDocument", url), { signal }, 0).catch(() => undefined);
+    return undefined;
+  }
+
+  /** The next page, however late it is; undefined: there is none. */
+  async #readPage({ url, quirks, signal }: ScanJob): Promise<Uint8Array | undefined> {
+    for (let tries = 1; ; tries++) {
+      const response = await this.#ask(new URL("NextDocument", url), { signal }, mostPageBytes);
+      if (response.status === 200 && response.body.length > 0) return response.body;
+      const status = await this.#readStatus(signal);
+      const job = status?.jobs.find(({ id }) => id === jobIdOf(url.pathname));
+      const verdict = judgeMissingPage({ httpStatus: response.status, status, job, tries, quirks });
+      if (verdict === "end") return undefined;
+      if (verdict !== "wait") throw new ScanCutOff(verdict, `the scanner answered with HTTP status ${response.status} for a page`);
+      await this.#parts.clock.sleep(busyAgainMs, signal);
+    }
+  }
+
+  /** `maxBytes` 0: the body is not waited for. Kyocera's drop a TLS connection before they have sent that of a new job. */
+  async #ask(url: URL, { method = "GET", body, host = this.#host, signal }: EsclRequest, maxBytes: number): Promise<EsclResponse> {
     // The scan may have been stopped between two pages: a listener added after this would miss that.
     signal.throwIfAborted();
     const late = AbortSignal.any([signal, this.#parts.clock.timeout(url.pathname.endsWith("/NextDocument") ? pageMs : answerMs)]);
@@ -108,18 +161,18 @@ export class EsclScanner {
     late.addEventListener("abort", abort, { once: true });
     try {
       const answer = await new Promise<IncomingMessage>((resolve, reject) => {
-        const headers = { host: url.host, connection: "close", ...(body === undefined ? {} : { "content-type": "text/xml" }) };
+        const headers = { host, connection: "close", ...(body === undefined ? {} : { "content-type": "text/xml" }) };
         const request = httpRequest({ createConnection: () => socket, method, path: url.pathname.replace(/\/$/, ""), headers });
-        request.once("response", resolve).once("error", reject).end(body);
+        request.once("response", resolve).on("error", reject).end(body);
       });
       const chunks: Buffer[] = [];
       let bytes = 0;
-      for await (const chunk of answer as AsyncIterable<Buffer>) {
+      for await (const chunk of maxBytes === 0 ? [] : (answer as AsyncIterable<Buffer>)) {
         bytes += chunk.length;
-        if (bytes > mostBytes) throw new Error("the scanner's answer is too long");
+        if (bytes > maxBytes) throw new Error("the scanner's answer is too long");
         chunks.push(chunk);
       }
-      return { status: answer.statusCode ?? 0, location: answer.headers.location, body: Buffer.concat(chunks) };
+      return { status: answer.statusCode ?? 0, headers: answer.headers, body: Buffer.concat(chunks) };
     } finally {
       late.removeEventListener("abort", abort);
       socket.destroy();
@@ -127,9 +180,10 @@ export class EsclScanner {
   }
 
   /** Connects, and with TLS checks that it is the scanner of before. */
-  async #connect({ protocol, hostname, port: typed }: URL, signal: AbortSignal): Promise<Socket> {
+  async #connect(url: URL, signal: AbortSignal): Promise<Socket> {
+    const { protocol, hostname } = url;
     const isSecure = protocol === "https:";
-    const port = typed === "" ? (isSecure ? 443 : 80) : Number(typed);
+    const port = portOf(url);
     const host = hostname.replace(/^\[|\]$/g, "");
     const plain = connectPlain({ host, port, blockList: this.#parts.closed(port) });
     const socket = isSecure

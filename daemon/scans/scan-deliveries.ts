@@ -11,6 +11,7 @@ import type { Log } from "../runtime/log.ts";
 import { every, type ScheduledTask } from "../runtime/schedule.ts";
 import { type Language, languageOf, say } from "../words/index.ts";
 import { deliverToFolder, type FolderFile, type FolderOutcome } from "./folder-delivery.ts";
+import { deliveredName, describeCut } from "./scan-cut-off.ts";
 import type { Scan, ScanStore } from "./scan-store.ts";
 
 export interface ScanDeliveriesParts {
@@ -127,10 +128,15 @@ export class ScanDeliveries {
       if (other.to === to && other.nextAt !== undefined && other.problem !== problem) await store.change(other.id, { problem });
   }
 
+  #languageOf({ language }: User): Language {
+    return language === undefined ? this.#parts.language() : languageOf(language);
+  }
+
   async #file(scan: Scan, user: User): Promise<FolderOutcome> {
     const { folder } = this.#parts.accounting.ask({ name: "scanning" });
     if (!folder) return { problem: "folder-off", told: "" };
-    return this.#toFolder(folder, user, { name: scan.name, id: scan.id, bytes: scan.bytes, open: () => this.#parts.store.read(scan.id) });
+    const name = deliveredName(scan, this.#languageOf(user));
+    return this.#toFolder(folder, user, { name, id: scan.id, bytes: scan.bytes, open: () => this.#parts.store.read(scan.id) });
   }
 
   async #toFolder(folder: ScanFolder, { login }: User, file: FolderFile): Promise<FolderOutcome> {
@@ -150,13 +156,15 @@ export class ScanDeliveries {
     if (scan.bytes > accounting.ask({ name: "scanning" }).mailBytes) return { problem: "mail-large", told: "" };
     const pieces: Uint8Array[] = [];
     for await (const piece of store.read(scan.id)) pieces.push(piece);
-    const language = user.language === undefined ? this.#parts.language() : languageOf(user.language);
+    const language = this.#languageOf(user);
+    const name = deliveredName(scan, language);
+    const text = [say(language, "scan.mail.text"), describeCut(scan, language)].filter((line) => line !== undefined).join("\n\n");
     // A fax machine would print a text, or refuse it: a fax is its TIFF alone.
-    const texts = faxTo === undefined ? { text: say(language, "scan.mail.text") } : { text: "", html: "" };
+    const texts = faxTo === undefined ? { text } : { text: "", html: "" };
     // Without the mailer's queue, which keeps its mail in clear: the scan waits here, sealed.
     const failure = await mailer.attempt({
-      ...{ to, language, subject: scan.name, ...texts },
-      attachments: [{ name: scan.name, type: scan.format, data: Buffer.concat(pieces).toString("base64") }],
+      ...{ to, language, subject: name, ...texts },
+      attachments: [{ name, type: scan.format, data: Buffer.concat(pieces).toString("base64") }],
     });
     if (!failure) return { name: to };
     const lasting = faxTo === undefined ? "mail-missing" : "fax-refused";

@@ -6,7 +6,7 @@ import { defined } from "../domain/defined.ts";
 import type { DocumentFormat } from "../domain/document.ts";
 import type { JobId, ScanId, ScannerName, UserId } from "../domain/ids.ts";
 import { type Refusal, refuse } from "../domain/refusal.ts";
-import type { ScanProblem, ScanTarget } from "../domain/scan.ts";
+import type { CutReason, ScanProblem, ScanTarget } from "../domain/scan.ts";
 import { destroyFile } from "../printing/spool/disk.ts";
 import { sealed, type SpoolKeys, spoolKeys, unseal } from "../printing/spool/format.ts";
 import { readDocument } from "../printing/spool/reader.ts";
@@ -29,6 +29,8 @@ export interface Scan {
   readonly pages?: number;
   /** The scan's end is missing: the scanner stopped, or the connection broke. */
   readonly isCut?: true;
+  /** Absent in records of earlier versions. */
+  readonly cutReason?: CutReason;
   /** Absent: claimed by no user yet. */
   readonly owner?: UserId;
   /** Users who were at the scanner's terminal at that time. */
@@ -147,7 +149,7 @@ export class ScanStore {
     };
     return {
       write: async (piece) => {
-        const refused = await this.#refuses(bytes + piece.length, piece.length);
+        const refused = await this.refuses(bytes + piece.length, piece.length);
         if (refused) return refused;
         sealing.add(piece);
         bytes += piece.length;
@@ -221,7 +223,8 @@ export class ScanStore {
 
   #path = (id: ScanId, end: string): string => join(this.#parts.directory, `${id}${end}`);
 
-  async #refuses(whole: number, more: number): Promise<Refusal | undefined> {
+  /** Refuses a document that grows by `more` bytes to `whole`, where it is too large or there is no room. */
+  async refuses(whole: number, more: number): Promise<Refusal | undefined> {
     const { directory, limits } = this.#parts;
     if (whole > limits.documentBytes) return refuse("document-too-large", { bytes: whole });
     const stored = [...this.#scans.values()].reduce((sum, { bytes, arrived, isGone }) => sum + (arrived || isGone ? 0 : bytes), 0);

@@ -4,14 +4,14 @@ import { defined } from "../domain/defined.ts";
 import type { DocumentFacts, DocumentFormat } from "../domain/document.ts";
 import type { ScanId, ScannerName, TerminalName, UserId } from "../domain/ids.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
-import { functionOf, type Scanner, type ScanTarget } from "../domain/scan.ts";
-import { sniff } from "../printing/documents/sniff.ts";
+import { type CutReason, functionOf, type Scanner, type ScanTarget } from "../domain/scan.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Log } from "../runtime/log.ts";
 import { every, type ScheduledTask } from "../runtime/schedule.ts";
 import { fileName } from "./folder-delivery.ts";
 import { ScanDeliveries, type ScanDeliveriesParts } from "./scan-deliveries.ts";
-import type { ArrivingScan, Scan, ScanStore } from "./scan-store.ts";
+import { type ReceivedScan, receiveScan } from "./scan-receiving.ts";
+import type { Scan, ScanStore } from "./scan-store.ts";
 import { scannersOf, targetAt, targetsAt } from "./scanners.ts";
 import type { TerminalVisits } from "./terminal-visits.ts";
 
@@ -46,8 +46,12 @@ export interface IncomingScan {
   readonly faxTo?: string;
   /** Waits for `confirm` or `discard`. */
   readonly isHeld?: true;
-  /** Pages that were counted by the end of the document, and whether it broke off. */
-  readonly told?: () => { readonly pages: number; readonly isCut: boolean };
+  /** Its scanner may still rename, extend or delete it. It is on its owner's page, and neither booked nor delivered before `confirm`. */
+  readonly isProvisional?: true;
+  /** Users who were beside the scanner when it began to send. Default: those who are now. */
+  readonly near?: readonly UserId[];
+  /** Pages that were counted by the end of the document, and why it broke off, if it did. */
+  readonly told?: () => { readonly pages: number; readonly cutReason: CutReason | undefined };
 }
 
 const minuteMs = 60_000;
@@ -61,8 +65,6 @@ const mostWaitingDays = 90;
 const countMs = minuteMs;
 /** Time for an undo, as long as its notice is shown. */
 const undoMs = 10_000;
-/** Scanners that send under one name may give another, right after. */
-const renameMs = 1_000;
 
 /** Service for the scans of this box: takes them in, finds their owners, has them delivered, and deletes old ones. */
 export class Scans {
@@ -71,6 +73,8 @@ export class Scans {
   readonly #upkeep: ScheduledTask;
   readonly #unfollow: () => void;
   readonly #followers = new Set<() => void>();
+  /** A restart confirms them. */
+  readonly #provisional = new Set<ScanId>();
   readonly #closing = new AbortController();
   readonly #resumed: Promise<void>;
 
@@ -101,12 +105,12 @@ export class Scans {
 
   /** Durable when it resolves; pages are counted and the scan is delivered afterwards. */
   async take({ scanner, name, document, owner, faxTo, isHeld, told, ...incoming }: IncomingScan): Promise<Scan | Refusal> {
-    const { store, clock } = this.#parts;
-    const near = owner === undefined ? this.usersAt(scanner) : [];
+    const { store } = this.#parts;
+    const near = owner === undefined ? (incoming.near ?? this.usersAt(scanner)) : [];
     const arriving = await store.begin();
     let received: ReceivedScan | Refusal;
     try {
-      received = await receive(document, arriving);
+      received = await receiveScan(document, arriving);
     } catch (error) {
       await arriving.abort();
       throw error;
@@ -116,10 +120,10 @@ export class Scans {
       return received;
     }
     const { format, isWhole } = received;
-    const { pages = undefined, isCut = !isWhole } = told?.() ?? {};
+    const { pages, cutReason } = told?.() ?? { pages: undefined, cutReason: isWhole ? undefined : ("transfer" as const) };
     // A scan that two people could have made is given to neither.
     const theirs = owner ?? (near.length === 1 ? near[0] : undefined);
-    const about = { scanner, name: this.#nameOf(name, format), near, ...(isCut ? { isCut } : {}) };
+    const about = { scanner, name: this.#nameOf(name, format), near, ...cutFields(cutReason) };
     const to = faxTo === undefined ? incoming.to : ("fax" as const);
     const scan = await arriving
       .end(format, { ...about, ...defined({ pages, owner: theirs, to, faxTo, isHeld, isFromTerminal: isHeld }) })
@@ -127,19 +131,30 @@ export class Scans {
         await arriving.abort();
         throw error;
       });
-    if (!isHeld) void this.#settle(scan, clock.now() + (name === undefined ? 0 : renameMs));
+    if (incoming.isProvisional) this.#provisional.add(scan.id);
+    else if (!isHeld) void this.#settle(scan);
     return scan;
   }
 
-  /** Lets a held scan go to its destination, and be booked. */
-  async confirm(id: ScanId): Promise<void> {
-    const scan = this.#parts.store.get(id);
-    if (scan?.isHeld) await this.#settle(scan, this.#parts.clock.now());
+  /** Says whether a document of `totalBytes` can be kept, of which `moreBytes` have not been written yet. */
+  async hasRoom(totalBytes: number, moreBytes: number): Promise<boolean> {
+    return (await this.#parts.store.refuses(totalBytes, moreBytes)) === undefined;
   }
 
-  /** Destroys a held scan: nothing of it is booked. */
+  /** The scan, as long as its scanner may change it. */
+  provisional(id: ScanId): Scan | undefined {
+    return this.#provisional.has(id) ? this.#parts.store.get(id) : undefined;
+  }
+
+  /** Lets a held or provisional scan go to its destination, and be booked. */
+  async confirm(id: ScanId): Promise<void> {
+    const scan = this.#parts.store.get(id);
+    if ((this.#provisional.delete(id) || scan?.isHeld) && scan) await this.#settle(scan);
+  }
+
+  /** Destroys a held or provisional scan: nothing of it is booked. */
   async discard(id: ScanId): Promise<void> {
-    if (this.#parts.store.get(id)?.isHeld) await this.#parts.store.destroy(id);
+    if (this.#provisional.delete(id) || this.#parts.store.get(id)?.isHeld) await this.#parts.store.destroy(id);
   }
 
   async rename(id: ScanId, name: string): Promise<void> {
@@ -171,7 +186,7 @@ export class Scans {
     const scan = this.#parts.store.get(id);
     if (!scan || scan.owner !== undefined) return unknownScan(id);
     const owned = await this.#parts.store.change(id, { owner: user });
-    if (owned) await this.#plan(owned, this.#parts.clock.now());
+    if (owned && !this.#provisional.has(id)) await this.#plan(owned);
     this.#tell();
     return this.#parts.store.get(id) ?? unknownScan(id);
   }
@@ -183,6 +198,7 @@ export class Scans {
     if (!scan?.owner || scan.arrived) return unknownScan(id);
     if (!this.targets(scan.owner, scan.scanner).includes(to))
       return refuse("right-missing", { function: functionOf[to], name: scan.scanner });
+    if (this.#provisional.has(id)) await this.#confirmForOwner(id);
     const sent = await store.change(id, { to, problem: undefined, tries: 0, nextAt: to === "portal" ? undefined : clock.now() });
     this.#tell();
     this.#deliveries.soon();
@@ -192,6 +208,7 @@ export class Scans {
   /** Deletes a scan a moment later: until then `keep` has it back. */
   async removeSoon(id: ScanId): Promise<void> {
     const { store, clock, log } = this.#parts;
+    if (this.#provisional.has(id)) await this.#confirmForOwner(id);
     const since = clock.now();
     await store.change(id, { leavingSince: since });
     clock.after(undoMs, () => {
@@ -222,46 +239,55 @@ export class Scans {
     return () => this.#followers.delete(changed);
   }
 
+  /** Has a provisional scan counted before its owner sends or deletes it, without a delivery to the usual destination. */
+  async #confirmForOwner(id: ScanId): Promise<void> {
+    await this.#parts.store.change(id, { to: "portal" });
+    await this.confirm(id);
+  }
+
   #tell(): void {
     for (const changed of this.#followers) changed();
   }
 
   /** Takes up the scans that the last run left halfway, oldest first. Held ones go on: a restart has ended their owners' visits. */
   async #resume(): Promise<void> {
-    const { store, clock } = this.#parts;
-    for (const scan of store.list().toReversed()) {
+    for (const scan of this.#parts.store.list().toReversed()) {
       if (this.#closing.signal.aborted) return;
-      if (!scan.arrived && (scan.isHeld || scan.pages === undefined || isUnplanned(scan))) await this.#settle(scan, clock.now());
+      if (!scan.arrived && (scan.isHeld || scan.pages === undefined || isUnplanned(scan))) await this.#settle(scan);
     }
   }
 
   /** Counts the pages and plans the delivery. What fails or is cut short here is done again at the next start. */
-  async #settle(scan: Scan, from: number): Promise<void> {
+  async #settle(scan: Scan): Promise<void> {
     try {
-      const pages = scan.pages ?? (await this.#count(scan));
+      const found = scan.pages === undefined ? await this.#count(scan) : {};
       if (this.#closing.signal.aborted) return;
-      const counted = await this.#parts.store.change(scan.id, { ...defined({ pages }), isHeld: undefined });
-      if (counted && isUnplanned(counted)) await this.#plan(counted, from);
+      const counted = await this.#parts.store.change(scan.id, { ...found, isHeld: undefined });
+      if (counted && isUnplanned(counted)) await this.#plan(counted);
       this.#tell();
     } catch (error) {
       this.#parts.log.error("a scan was not looked at", { error, scan: scan.id });
     }
   }
 
-  async #count({ id, format, bytes }: Scan): Promise<number | undefined> {
-    if (format === "application/octet-stream") return undefined;
+  /** A file that came in part has no pages, and costs nothing: its scanner sends it again, or its owner scans again. */
+  async #count({ id, format, bytes, cutReason, faxTo }: Scan): Promise<Pick<Scan, "pages" | "isCut" | "cutReason">> {
+    if (format === "application/octet-stream" || cutReason === "transfer") return {};
     const { inspect, store, clock } = this.#parts;
     const signal = AbortSignal.any([clock.timeout(countMs), this.#closing.signal]);
     const facts = await inspect(format, () => store.read(id), bytes, signal).catch(() => undefined);
-    return facts === undefined || isRefusal(facts) ? undefined : facts.pages.length;
+    if (facts === undefined) return {};
+    if (!isRefusal(facts)) return { pages: facts.pages.length };
+    // A TIFF has no mark at its end: only reading it shows that a part is missing.
+    return format === "image/tiff" && facts.refused === "document-damaged" && faxTo === undefined ? cutFields("transfer") : {};
   }
 
-  /** Chooses the destination, and when it is tried first. What broke off goes nowhere by itself. */
-  async #plan({ id, owner, scanner, to: wanted, isCut }: Scan, from: number): Promise<void> {
-    const { accounting, store } = this.#parts;
+  /** Chooses the destination. What broke off goes nowhere by itself. */
+  async #plan({ id, owner, scanner, to: wanted, isCut }: Scan): Promise<void> {
+    const { accounting, store, clock } = this.#parts;
     const to = wanted ?? (owner && targetAt(accounting, owner, scanner));
     if (!to) await store.change(id, { to: "portal", problem: "right-missing" });
-    else await store.change(id, { to, ...(to === "portal" || isCut ? {} : { nextAt: from }) });
+    else await store.change(id, { to, ...(to === "portal" || isCut ? {} : { nextAt: clock.now() }) });
     this.#deliveries.soon();
   }
 
@@ -300,6 +326,8 @@ export class Scans {
 const isUnplanned = ({ owner, to, isCut, nextAt, problem, arrived }: Scan): boolean =>
   owner !== undefined && !arrived && (to === undefined || (to !== "portal" && !isCut && nextAt === undefined && problem === undefined));
 
+const cutFields = (cutReason: CutReason | undefined): Pick<Scan, "isCut" | "cutReason"> => (cutReason ? { isCut: true, cutReason } : {});
+
 /** Builds the refusal for a scan that does not exist. */
 export const unknownScan = (name: string): Refusal => refuse("no-such-thing", { kind: "scan", name });
 
@@ -309,42 +337,3 @@ const endings: Readonly<Partial<Record<DocumentFormat, string>>> = {
   "image/png": "png",
   "image/tiff": "tif",
 };
-
-interface ReceivedScan {
-  readonly format: DocumentFormat;
-  /** The document's end is there. */
-  readonly isWhole: boolean;
-}
-
-const startBytes = 4096;
-const endBytes = 2048;
-
-/** Stores a document, and looks at its two ends. Where the connection breaks, what came is kept. */
-async function receive(document: AsyncIterable<Uint8Array>, arriving: ArrivingScan): Promise<ReceivedScan | Refusal> {
-  let [start, end]: [Buffer, Buffer] = [Buffer.alloc(0), Buffer.alloc(0)];
-  let isBroken = false;
-  const pieces = document[Symbol.asyncIterator]();
-  const next = async (): Promise<Uint8Array | undefined> => {
-    try {
-      const piece = await pieces.next();
-      return piece.done ? undefined : piece.value;
-    } catch {
-      isBroken = true;
-      return undefined;
-    }
-  };
-  for (let piece = await next(); piece !== undefined; piece = await next()) {
-    if (start.length < startBytes) start = Buffer.concat([start, piece.subarray(0, startBytes - start.length)]);
-    end = Buffer.concat([end, piece.subarray(-endBytes)]).subarray(-endBytes);
-    const refused = await arriving.write(piece);
-    if (refused) return refused;
-  }
-  if (start.length === 0) return refuse("document-empty");
-  const format = sniff(start) ?? "application/octet-stream";
-  return { format, isWhole: !isBroken && hasEnd(format, end) };
-}
-
-function hasEnd(format: DocumentFormat, end: Buffer): boolean {
-  if (format === "application/pdf") return end.includes("%%EOF");
-  return format !== "image/jpeg" || end.includes("\xff\xd9", 0, "latin1");
-}

@@ -4,18 +4,19 @@ import type { BlockList } from "node:net";
 import { defined } from "../domain/defined.ts";
 import type { ScanId, ScannerName, TerminalName, UserId } from "../domain/ids.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
-import type { Scanner, ScanTarget } from "../domain/scan.ts";
+import type { CutReason, Scanner, ScanTarget } from "../domain/scan.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Log } from "../runtime/log.ts";
 import { EsclScanner } from "./escl-client.ts";
 import type { ScanWish } from "./escl-messages.ts";
+import { ScanCutOff } from "./scan-cut-off.ts";
 import { scanPdf } from "./scan-pdf.ts";
 import type { Scan } from "./scan-store.ts";
 import type { Scans } from "./scans.ts";
 import type { TerminalVisits } from "./terminal-visits.ts";
 
 export interface TerminalScansParts {
-  readonly scans: Pick<Scans, "take" | "confirm" | "discard">;
+  readonly scans: Pick<Scans, "take" | "confirm" | "discard" | "hasRoom">;
   readonly visits: Pick<TerminalVisits, "now" | "followEnds">;
   readonly closed: (port: number) => BlockList;
   readonly accept: (authority: string, fingerprint: string) => Promise<boolean>;
@@ -34,7 +35,7 @@ export interface TerminalScan {
   readonly pages: number;
   readonly scan?: ScanId;
   readonly bytes?: number;
-  readonly isCut?: true;
+  readonly cutReason?: CutReason;
   readonly refusal?: Refusal;
 }
 
@@ -124,7 +125,7 @@ export class TerminalScans {
     try {
       const outcome = await this.#scan(terminal, order, signal, new EsclScanner(order.scanner.escl ?? "", { clock, closed, accept }));
       if (isRefusal(outcome)) this.#change(terminal, { state: "failed", refusal: outcome });
-      else this.#change(terminal, { state: "ready", scan: outcome.id, bytes: outcome.bytes, ...defined({ isCut: outcome.isCut }) });
+      else this.#change(terminal, { state: "ready", scan: outcome.id, bytes: outcome.bytes, ...defined({ cutReason: outcome.cutReason }) });
       this.#sendIfLeft(terminal);
     } finally {
       isRunning = false;
@@ -134,15 +135,16 @@ export class TerminalScans {
   }
 
   async #scan(terminal: TerminalName, order: ScanOrder, signal: AbortSignal, device: EsclScanner): Promise<Scan | Refusal> {
-    const { scanner, user, to, color, duplex } = order;
-    const found = await device.scan({ color, duplex }, signal);
+    const { scanner, user, to, color, duplex, size } = order;
+    const found = await device.scan({ color, duplex, size }, signal);
     if (isRefusal(found)) return found;
     let pages = 0;
-    let isCut = false;
+    let cutReason: CutReason | undefined;
     const document = scanPdf(found, {
       counted: () => this.#change(terminal, { pages: ++pages }),
+      hasRoom: (totalBytes, moreBytes) => this.#parts.scans.hasRoom(totalBytes, moreBytes),
       broken: (error) => {
-        isCut = true;
+        cutReason = signal.aborted ? "stopped" : error instanceof ScanCutOff ? error.reason : "scanner";
         this.#parts.log.warn("a scan broke off", { error, scanner: scanner.name });
       },
     });
@@ -152,9 +154,15 @@ export class TerminalScans {
       owner: user,
       to,
       isHeld: true,
-      told: () => ({ pages, isCut }),
+      told: () => ({ pages, cutReason }),
     });
-    // Nothing lay in the feeder, or on the glass, that could be scanned.
-    return isRefusal(taken) && taken.refused === "document-empty" ? refuse("scan-not-made", isCut ? { detail: "scan-silent" } : {}) : taken;
+    return isRefusal(taken) && taken.refused === "document-empty" ? explainEmptyScan(cutReason) : taken;
   }
+}
+
+/** Without a reason, nothing lay in the feeder or on the glass that could be scanned. */
+function explainEmptyScan(reason: CutReason | undefined): Refusal {
+  if (reason === "limit") return refuse("spool-full");
+  if (reason === "jam") return refuse("scan-not-made", { detail: "scan-jam" });
+  return refuse("scan-not-made", reason === "scanner" ? { detail: "scan-silent" } : {});
 }

@@ -156,6 +156,7 @@ test("a scan is started at the screen, set up in the console, and found on its o
   await screen.press(say("fr", "kiosk.scan"));
   for (const size of [
     { width: 390, height: 844 },
+    { width: 800, height: 480 },
     { width: 1280, height: 800 },
   ]) {
     await screen.resize(size);
@@ -205,4 +206,58 @@ test("a scan is started at the screen, set up in the console, and found on its o
   await desk.page.getByRole("dialog").getByLabel(say("fr", "admin.scans.folder")).waitFor();
   await desk.picture("scan-targets");
   await desk.accessible();
+});
+
+test("a jam in the feeder and half a file by FTP are told at the screen, on the owner's page and in the file's name", {
+  skip: needs("chromium-headless-shell", "curl"),
+  timeout,
+}, async (t) => {
+  await using device = await startEsclScanner((number) => scannedPage(number));
+  const ftp = await freePort();
+  const { box } = await hall(t, { box: { config: `${hallConfig}scans: { ftp: "127.0.0.1:${ftp}", ftpDataPort: 0 }\n` } });
+  const scanner = { address: "127.0.0.1", terminal: "hall" as never, password: "secret", escl: device.address };
+  await box.client.call("PUT /api/v1/scanning/scanners/{scanner}", { params: { scanner: "copieur" }, body: scanner });
+  await box.quoin("price", "set", "default", "--copier", "scan=0.01");
+  const screen = await screenAt(t, box, { size: { width: 1280, height: 800 } });
+  await screen.card();
+  device.stopsAfter = { pages: 2, cause: "jam" };
+  device.sheets = 5;
+  await screen.press(say("fr", "kiosk.scan"));
+  const panel = screen.page.getByRole("dialog");
+  await panel.getByRole("button", { name: "A4" }).click();
+  await panel.getByRole("button", { name: say("fr", "kiosk.scan.start") }).click();
+  await panel.getByText(say("fr", "scan.cut.jam")).waitFor();
+  assert.match(device.orders.at(-1) ?? "", /Width>2480</);
+  await screen.picture("scan-jam-1280");
+  await panel.getByRole("button", { name: /^Garder.*0,02/ }).click();
+  await panel.getByRole("button", { name: say("fr", "kiosk.scan.close") }).click();
+
+  const upload = promisify(execFile)("curl", [
+    "-sS",
+    "--user",
+    "copieur:secret",
+    "-P",
+    "-",
+    "-T",
+    "-",
+    `ftp://127.0.0.1:${ftp}/Devoir.pdf`,
+  ]);
+  upload.child.stdin?.end(testDocument("Scan").slice(0, 500));
+  await upload;
+  await screen.page.getByRole("alertdialog").getByText(say("fr", "scan.cut.transfer")).waitFor();
+  await screen.picture("scan-cut-upload-1280");
+  await screen.page.getByRole("button", { name: say("fr", "kiosk.scan.close") }).click();
+  await screen.page.getByRole("alertdialog").waitFor({ state: "detached" });
+
+  const { page, picture } = await amelieAt(t, box, { size: "phone" });
+  await page.getByText(say("fr", "scan.cut.jam")).waitFor();
+  await page.getByText(say("fr", "scan.cut.transfer")).waitFor();
+  await picture("scans-cut-phone", true);
+  const newest = page.getByRole("link", { name: say("fr", "portal.scans.download") }).first();
+  const [partial] = await Promise.all([page.waitForEvent("download"), newest.click()]);
+  assert.equal(partial.suggestedFilename(), "Devoir (incomplet).pdf");
+  assert.deepEqual(
+    (await printed(box)).map(({ impressions, charged }) => [impressions, charged]),
+    [[2, 200]],
+  );
 });

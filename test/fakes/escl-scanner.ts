@@ -1,4 +1,6 @@
 // A scanner that speaks eSCL (Mopria Alliance) over HTTP, as sane-airscan and the box hear it: a glass, and a feeder with so many sheets.
+// Its habits are those that sane-airscan provides for (airscan-escl.c); its sizes those of recorded ScannerCapabilities: a glass for
+// Letter and A4, a feeder for Legal.
 import { once } from "node:events";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
@@ -19,15 +21,41 @@ export interface EsclScannerFake extends AsyncDisposable {
   breaksAfter: number;
   /** Time that a page takes. */
   pageMs: number;
+  /** HTTP statuses with which it answers before the page of that number is ready. */
+  latePages: Record<number, number[]>;
+  /** After so many pages the paper jams, or someone cancels the job at the panel. */
+  stopsAfter: { readonly pages: number; readonly cause: "jam" | "cancel" } | undefined;
+}
+
+/** In 300ths of an inch. */
+type Area = readonly [width: number, height: number];
+
+export interface ScannerModel {
+  readonly name?: string;
+  readonly glass?: Area;
+  readonly feeder?: Area;
+  /** Its feeder's guides centre the paper, as those of Canon's MF620C and HP's ScanJet 4500. */
+  readonly centersPaper?: boolean;
+  /** While a page is late it reports to be idle with an empty feeder, as Brother's MFC-L2710DW reports its feeder. */
+  readonly hidesLatePages?: boolean;
+  /** It lists its jobs in ScannerStatus, as HP's do. */
+  readonly listsJobs?: boolean;
+  /** Its feeder is ScannerAdfProcessing until the job is deleted, as Kyocera's are after the last page. */
+  readonly staysProcessing?: boolean;
+  /** It takes jobs with `Host: localhost` only, as HP's LaserJet MFP M630. */
+  readonly needsLocalhost?: boolean;
+  /** Start of the Location of a job. Xerox's B215 writes `http://[fe80`. */
+  readonly origin?: string;
 }
 
 interface ScanJob {
   left: number;
   given: number;
+  state: "Processing" | "Completed" | "Aborted" | "Canceled";
 }
 
-const caps = (duplex: boolean): string => `<scan:MinWidth>16</scan:MinWidth><scan:MaxWidth>2550</scan:MaxWidth>
-<scan:MinHeight>16</scan:MinHeight><scan:MaxHeight>3508</scan:MaxHeight><scan:MaxScanRegions>1</scan:MaxScanRegions>
+const caps = ([width, height]: Area): string => `<scan:MinWidth>16</scan:MinWidth><scan:MaxWidth>${width}</scan:MaxWidth>
+<scan:MinHeight>16</scan:MinHeight><scan:MaxHeight>${height}</scan:MaxHeight><scan:MaxScanRegions>1</scan:MaxScanRegions>
 <scan:SettingProfiles><scan:SettingProfile>
 <scan:ColorModes><scan:ColorMode>Grayscale8</scan:ColorMode><scan:ColorMode>RGB24</scan:ColorMode></scan:ColorModes>
 <scan:DocumentFormats><pwg:DocumentFormat>image/jpeg</pwg:DocumentFormat><scan:DocumentFormatExt>image/jpeg</scan:DocumentFormatExt></scan:DocumentFormats>
@@ -36,68 +64,116 @@ ${[75, 150, 300].map((dpi) => `<scan:DiscreteResolution><scan:XResolution>${dpi}
 </scan:DiscreteResolutions></scan:SupportedResolutions>
 </scan:SettingProfile></scan:SettingProfiles>
 <scan:SupportedIntents><scan:Intent>Document</scan:Intent></scan:SupportedIntents>
-<scan:MaxOpticalXResolution>300</scan:MaxOpticalXResolution><scan:MaxOpticalYResolution>300</scan:MaxOpticalYResolution>${duplex ? "<!-- both sides -->" : ""}`;
+<scan:MaxOpticalXResolution>300</scan:MaxOpticalXResolution><scan:MaxOpticalYResolution>300</scan:MaxOpticalYResolution>`;
 
 const names = 'xmlns:scan="http://schemas.hp.com/imaging/escl/2011/05/03" xmlns:pwg="http://www.pwg.org/schemas/2010/12/sm"';
-const capabilities = `<?xml version="1.0" encoding="UTF-8"?>
-<scan:ScannerCapabilities ${names}>
-<pwg:Version>2.63</pwg:Version><pwg:MakeAndModel>Simulated MFP 100</pwg:MakeAndModel><pwg:SerialNumber>SIM-100</pwg:SerialNumber>
-<scan:UUID>4509a320-00a0-008f-00b6-00507510eca9</scan:UUID>
-<scan:Platen><scan:PlatenInputCaps>${caps(false)}</scan:PlatenInputCaps></scan:Platen>
-<scan:Adf><scan:AdfSimplexInputCaps>${caps(false)}</scan:AdfSimplexInputCaps><scan:AdfDuplexInputCaps>${caps(true)}</scan:AdfDuplexInputCaps>
-<scan:FeederCapacity>100</scan:FeederCapacity><scan:AdfOptions><scan:AdfOption>DetectPaperLoaded</scan:AdfOption><scan:AdfOption>Duplex</scan:AdfOption></scan:AdfOptions></scan:Adf>
-</scan:ScannerCapabilities>`;
+const centered = "<scan:Justification><pwg:XImagePosition>Center</pwg:XImagePosition></scan:Justification>";
 
-/** `page`: the JPEG of each page. */
-export async function startEsclScanner(page: (number: number) => Uint8Array): Promise<EsclScannerFake> {
-  const state = {
-    sheets: 0,
-    trouble: undefined as EsclScannerFake["trouble"],
-    breaksAfter: Number.POSITIVE_INFINITY,
-    pageMs: 0,
-    canceled: 0,
-  };
-  const orders: string[] = [];
-  const jobs = new Map<string, ScanJob>();
-  const xml = (response: ServerResponse, body: string): void => void response.writeHead(200, { "content-type": "text/xml" }).end(body);
-  const status = (): string => `<?xml version="1.0" encoding="UTF-8"?>
-<scan:ScannerStatus ${names}><pwg:Version>2.63</pwg:Version>
-<pwg:State>${state.trouble === "busy" ? "Processing" : "Idle"}</pwg:State>
-<scan:AdfState>${state.trouble === "jam" ? "ScannerAdfJam" : state.sheets > 0 ? "ScannerAdfLoaded" : "ScannerAdfEmpty"}</scan:AdfState>
-</scan:ScannerStatus>`;
-  const begin = (order: string, response: ServerResponse): void => {
-    orders.push(order);
-    const isFeeder = /InputSource>Feeder</.test(order);
-    if (state.trouble === "busy") return void response.writeHead(503).end();
-    if (isFeeder && state.sheets === 0) return void response.writeHead(409).end();
-    const sides = isFeeder ? state.sheets * (/Duplex>true</.test(order) ? 2 : 1) : 1;
-    if (isFeeder) state.sheets = 0;
-    const id = `job-${orders.length}`;
-    jobs.set(id, { left: sides, given: 0 });
-    response.writeHead(201, { location: `/eSCL/ScanJobs/${id}` }).end();
-  };
-  const next = async (job: ScanJob | undefined, response: ServerResponse): Promise<void> => {
-    if (!job || job.left === 0) return void response.writeHead(404).end();
-    if (state.pageMs > 0) await systemClock.sleep(state.pageMs);
-    if (job.given >= state.breaksAfter) return void response.destroy();
-    job.left--;
-    response.writeHead(200, { "content-type": "image/jpeg" }).end(page(++job.given));
-  };
-  const answer = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
+function writeCapabilities({
+  name = "Simulated MFP 100",
+  glass = [2550, 3508],
+  feeder = [2550, 4200],
+  centersPaper,
+}: ScannerModel): string {
+  return `<?xml version="1.0" encoding="UTF-8"?>
+<scan:ScannerCapabilities ${names}>
+<pwg:Version>2.63</pwg:Version><pwg:MakeAndModel>${name}</pwg:MakeAndModel><pwg:SerialNumber>SIM-100</pwg:SerialNumber>
+<scan:UUID>4509a320-00a0-008f-00b6-00507510eca9</scan:UUID>
+<scan:Platen><scan:PlatenInputCaps>${caps(glass)}</scan:PlatenInputCaps></scan:Platen>
+<scan:Adf><scan:AdfSimplexInputCaps>${caps(feeder)}</scan:AdfSimplexInputCaps><scan:AdfDuplexInputCaps>${caps(feeder)}</scan:AdfDuplexInputCaps>
+<scan:FeederCapacity>100</scan:FeederCapacity><scan:AdfOptions><scan:AdfOption>DetectPaperLoaded</scan:AdfOption><scan:AdfOption>Duplex</scan:AdfOption></scan:AdfOptions>
+${centersPaper ? centered : ""}</scan:Adf>
+</scan:ScannerCapabilities>`;
+}
+
+class SimulatedScanner {
+  sheets = 0;
+  trouble: EsclScannerFake["trouble"] = undefined;
+  breaksAfter = Number.POSITIVE_INFINITY;
+  pageMs = 0;
+  canceled = 0;
+  latePages: EsclScannerFake["latePages"] = {};
+  stopsAfter: EsclScannerFake["stopsAfter"] = undefined;
+  readonly orders: string[] = [];
+  readonly #jobs = new Map<string, ScanJob>();
+  readonly #page: (number: number) => Uint8Array;
+  readonly #model: ScannerModel;
+
+  constructor(page: (number: number) => Uint8Array, model: ScannerModel) {
+    this.#page = page;
+    this.#model = model;
+  }
+
+  async answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const path = request.url ?? "";
     const [, id = ""] = /^\/eSCL\/ScanJobs\/([\w-]+)/.exec(path) ?? [];
-    if (path === "/eSCL/ScannerCapabilities") return xml(response, capabilities);
-    if (path === "/eSCL/ScannerStatus") return xml(response, status());
-    if (path === "/eSCL/ScanJobs" && request.method === "POST") return begin(await textOf(request), response);
-    if (path.endsWith("/NextDocument")) return next(jobs.get(id), response);
-    if (request.method !== "DELETE" || !jobs.delete(id)) return void response.writeHead(404).end();
-    state.canceled++;
+    const job = this.#jobs.get(id);
+    const xml = (body: string): void => void response.writeHead(200, { "content-type": "text/xml" }).end(body);
+    if (path === "/eSCL/ScannerCapabilities") return xml(writeCapabilities(this.#model));
+    if (path === "/eSCL/ScannerStatus") return xml(this.#writeStatus());
+    if (path === "/eSCL/ScanJobs" && request.method === "POST") return this.#begin(request, response);
+    if (path.endsWith("/NextDocument")) return this.#sendPage(job, response);
+    if (request.method !== "DELETE" || !this.#jobs.delete(id)) return void response.writeHead(404).end();
+    if (job?.state === "Processing") this.canceled++;
     response.writeHead(200).end();
-  };
-  const server = createServer((request, response) => void answer(request, response)).listen(0, "127.0.0.1");
+  }
+
+  #writeStatus(): string {
+    const { hidesLatePages, listsJobs, staysProcessing } = this.#model;
+    const running = hidesLatePages ? undefined : [...this.#jobs.values()].find(({ state }) => state === "Processing");
+    const isStuck = staysProcessing && this.#jobs.size > 0;
+    // The last sheet has left the tray while it is scanned.
+    const tray = this.sheets > 0 || (running?.left ?? 0) > 1 ? "Loaded" : "Empty";
+    const jobs = [...this.#jobs].map(
+      ([id, { state }]) =>
+        `<scan:JobInfo><pwg:JobUri>/eSCL/ScanJobs/${id}</pwg:JobUri><pwg:JobState>${state}</pwg:JobState></scan:JobInfo>`,
+    );
+    return `<?xml version="1.0" encoding="UTF-8"?>
+<scan:ScannerStatus ${names}><pwg:Version>2.63</pwg:Version>
+<pwg:State>${this.trouble === "busy" || running || isStuck ? "Processing" : "Idle"}</pwg:State>
+<scan:AdfState>ScannerAdf${this.trouble === "jam" ? "Jam" : isStuck ? "Processing" : tray}</scan:AdfState>
+${listsJobs ? `<scan:Jobs>${jobs.join("")}</scan:Jobs>` : ""}
+</scan:ScannerStatus>`;
+  }
+
+  async #begin(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    const order = await textOf(request);
+    this.orders.push(order);
+    const isFeeder = /InputSource>Feeder</.test(order);
+    if (this.#model.needsLocalhost && request.headers.host !== "localhost") return void response.writeHead(403).end();
+    if (this.trouble === "busy") return void response.writeHead(503).end();
+    if (isFeeder && this.sheets === 0) return void response.writeHead(409).end();
+    const sides = isFeeder ? this.sheets * (/Duplex>true</.test(order) ? 2 : 1) : 1;
+    if (isFeeder) this.sheets = 0;
+    const id = `job-${this.orders.length}`;
+    this.#jobs.set(id, { left: sides, given: 0, state: "Processing" });
+    response.writeHead(201, { location: `${this.#model.origin ?? ""}/eSCL/ScanJobs/${id}` }).end();
+  }
+
+  async #sendPage(job: ScanJob | undefined, response: ServerResponse): Promise<void> {
+    if (job && job.given === this.stopsAfter?.pages) {
+      job.state = this.stopsAfter.cause === "jam" ? "Aborted" : "Canceled";
+      if (this.stopsAfter.cause === "jam") this.trouble = "jam";
+    }
+    if (job?.state !== "Processing") return void response.writeHead(404).end();
+    const late = this.latePages[job.given + 1]?.shift();
+    if (late !== undefined) return void response.writeHead(late).end();
+    if (this.pageMs > 0) await systemClock.sleep(this.pageMs);
+    if (job.given >= this.breaksAfter) return void response.destroy();
+    if (--job.left === 0) job.state = "Completed";
+    response.writeHead(200, { "content-type": "image/jpeg" }).end(this.#page(++job.given));
+  }
+}
+
+/** `page`: the JPEG of each page. By default the scanner lists its jobs. */
+export async function startEsclScanner(
+  page: (number: number) => Uint8Array,
+  model: ScannerModel = { listsJobs: true },
+): Promise<EsclScannerFake> {
+  const scanner = new SimulatedScanner(page, model);
+  const server = createServer((request, response) => void scanner.answer(request, response)).listen(0, "127.0.0.1");
   await once(server, "listening");
-  return Object.assign(state, {
-    orders,
+  return Object.assign(scanner, {
     address: `http://127.0.0.1:${(server.address() as AddressInfo).port}/eSCL`,
     [Symbol.asyncDispose]: async () => {
       server.closeAllConnections();

@@ -37,7 +37,7 @@ export const debianPackages = {
   prlimit: "util-linux", // limits on helper programs
   rsyslogd: "rsyslog", // the site's log server
   scanimage: "sane-utils", // what scans on a computer
-  python3: "python3", // its reader of Apple's property lists
+  python3: "python3", // its reader of Apple's property lists, and its FTP client
   setpriv: "util-linux",
   slapd: "slapd", // a directory of people
   smbclient: "smbclient", // what puts scans into people's folders

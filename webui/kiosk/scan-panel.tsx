@@ -36,6 +36,24 @@ export default function ScanPanel({ scan, close }: Props) {
   );
 }
 
+/** Tells that only a part has come of a scan that was started at the scanner's own panel. */
+export function CutUploadPanel({ close }: Pick<Props, "close">) {
+  const { say } = useWording();
+  useOwnKeys(close);
+  return createPortal(
+    <div className={`${css.base} ${panel.panel}`} role="alertdialog" aria-modal="true" aria-label={say("kiosk.scan.cut")}>
+      <Body center>
+        <Heading>{say("kiosk.scan.cut")}</Heading>
+        <p className={css.warning}>{say("scan.cut.transfer")}</p>
+      </Body>
+      <Rail>
+        <Act keys="" kind="main" icon={IconX} label={say("kiosk.scan.close")} act={close} />
+      </Rail>
+    </div>,
+    document.body,
+  );
+}
+
 /** Keys of the pad are not meant for the list that lies below. */
 function useOwnKeys(close: () => void): void {
   useEffect(() => {
@@ -52,6 +70,13 @@ function useOwnKeys(close: () => void): void {
 
 const colors = ["color", "grey"] as const;
 const sides = ["one-sided", "two-sided"] as const;
+const papers = [
+  { value: "a4", label: "A4" },
+  { value: "a3", label: "A3" },
+  { value: "letter", label: "Letter" },
+  { value: "legal", label: "Legal" },
+] as const;
+type Size = "any" | (typeof papers)[number]["value"];
 
 function Choices({ scan, close, begun }: Props & { readonly begun: () => void }) {
   const { say, language } = useWording();
@@ -59,10 +84,11 @@ function Choices({ scan, close, begun }: Props & { readonly begun: () => void })
   const [scanner, setScanner] = useState(scanners[0]?.name ?? "");
   const [color, setColor] = useState<(typeof colors)[number]>("color");
   const [side, setSide] = useState<(typeof sides)[number]>("one-sided");
+  const [size, setSize] = useState<Size>("any");
   const [to, setTo] = useState<Target>(scan.to ?? targets[0] ?? "portal");
   const client = useQueryClient();
   const starting = useAct(
-    () => ask("POST /api/v1/kiosk/scan", { body: { scanner, color, duplex: side === "two-sided", to } }),
+    () => ask("POST /api/v1/kiosk/scan", { body: { scanner, color, duplex: side === "two-sided", size, to } }),
     (now) => {
       client.setQueryData(["kiosk", "scan"], now);
       begun();
@@ -82,6 +108,7 @@ function Choices({ scan, close, begun }: Props & { readonly begun: () => void })
         )}
         <Choice options={colors.map((value) => ({ value, label: say(`kiosk.scan.${value}`) }))} value={color} choose={setColor} />
         <Choice options={sides.map((value) => ({ value, label: say(`kiosk.scan.${value}`) }))} value={side} choose={setSide} />
+        <Choice<Size> narrow options={[{ value: "any", label: say("kiosk.scan.any-size") }, ...papers]} value={size} choose={setSize} />
         <Choice
           options={targets.map((target) => ({
             value: target,
@@ -112,11 +139,13 @@ interface ChoiceProps<Value extends string> {
   readonly options: readonly { readonly value: Value; readonly label: string; readonly note?: string }[];
   readonly value: Value;
   readonly choose: (value: Value) => void;
+  /** Its labels are short: all fit on one line. */
+  readonly narrow?: true;
 }
 
-function Choice<Value extends string>({ options, value, choose }: ChoiceProps<Value>) {
+function Choice<Value extends string>({ options, value, choose, narrow }: ChoiceProps<Value>) {
   return (
-    <div className={panel.choice}>
+    <div className={panel.choice} data-narrow={narrow}>
       {options.map((option) => (
         <UnstyledButton
           {...still}
@@ -152,7 +181,7 @@ function Running({ scan: { pages = 0 } }: Pick<Props, "scan">) {
 /** Pages, size and price of a scan, before it is sent or deleted. */
 function Ready({ scan }: Pick<Props, "scan">) {
   const { say, language, money } = useWording();
-  const { pages = 0, bytes = 0, price = 0, counted, cut, to = "portal", mailBytes } = scan;
+  const { pages = 0, bytes = 0, price = 0, counted, cutReason: cut, to = "portal", mailBytes } = scan;
   const client = useQueryClient();
   const answering = useAct(
     (act: "send" | "discard") => ask("PUT /api/v1/kiosk/scan", { body: { act } }),
@@ -164,7 +193,7 @@ function Ready({ scan }: Pick<Props, "scan">) {
     <>
       <Body center>
         <Heading>{say("kiosk.scan.done", { n: pages, size: formatBytes(language, bytes) })}</Heading>
-        {(cut || isTooLarge) && <p className={css.warning}>{say(cut ? "portal.scans.cut" : "kiosk.scan.ready.large")}</p>}
+        {(cut || isTooLarge) && <p className={css.warning}>{say(cut ? `scan.cut.${cut}` : "kiosk.scan.ready.large")}</p>}
         <p className={css.text}>{say(`kiosk.scan.ready.${goesTo}`)}</p>
         {counted && price > 0 && <p className={css.text}>{say("kiosk.scan.ready.counted")}</p>}
         {answering.error && <p className={css.warning}>{answering.error.message}</p>}
@@ -193,7 +222,7 @@ function Ready({ scan }: Pick<Props, "scan">) {
 
 function Ended({ scan, close, again }: Props & { readonly again: () => void }) {
   const { say, language } = useWording();
-  const { state, pages = 0, bytes = 0, cut, sentence = "", to = "portal", mailBytes } = scan;
+  const { state, pages = 0, bytes = 0, cutReason: cut, sentence = "", to = "portal", mailBytes } = scan;
   const isTooLarge = to === "mail" && bytes > mailBytes;
   return (
     <>
@@ -202,7 +231,7 @@ function Ended({ scan, close, again }: Props & { readonly again: () => void }) {
           <>
             <Heading>{say("kiosk.scan.done", { n: pages, size: formatBytes(language, bytes) })}</Heading>
             <p className={css.text}>
-              {cut ? say("portal.scans.cut") : isTooLarge ? say("kiosk.scan.done.large") : say(`kiosk.scan.done.${to}`)}
+              {cut ? say(`scan.cut.${cut}`) : isTooLarge ? say("kiosk.scan.done.large") : say(`kiosk.scan.done.${to}`)}
             </p>
           </>
         ) : (

@@ -57,7 +57,7 @@ function Unclaimed({ scan: { id, scanner, at } }: { readonly scan: ScanView }) {
 
 function Scan({ scan, mine }: { readonly scan: ScanView; readonly mine: MyScans }) {
   const { say, when, language } = useWords();
-  const { id, name, at, bytes, pages, cut, problem, arrivedAt } = scan;
+  const { id, name, at, bytes, pages, cut, cutReason, problem, arrivedAt } = scan;
   const size = formatBytes(language, bytes);
   return (
     <Card bg="var(--quoin-card)" p="sm" withBorder>
@@ -74,7 +74,8 @@ function Scan({ scan, mine }: { readonly scan: ScanView; readonly mine: MyScans 
           </div>
         </Group>
         <Whereabouts scan={scan} />
-        {cut && <Text size="sm">{say("portal.scans.cut")}</Text>}
+        {cut && <State tone="needs">{say("portal.scans.incomplete")}</State>}
+        {cut && <Text size="sm">{say(cutReason ? `scan.cut.${cutReason}` : "portal.scans.cut")}</Text>}
         {problem !== undefined && <Text size="sm">{say(`scan.problem.${problem}`)}</Text>}
         {arrivedAt === undefined && <Acts key={id} scan={scan} mine={mine} />}
       </Stack>

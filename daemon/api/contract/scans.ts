@@ -1,7 +1,7 @@
 // Scans: where they come from and go, set up by operators; fetched and sent by their owners; started at a terminal's screen.
 import { z } from "zod";
 import { namePattern, type ScanId, type ScannerName } from "../../domain/ids.ts";
-import { scanProblems, scanTargets } from "../../domain/scan.ts";
+import { cutReasons, scanProblems, scanSizes, scanTargets } from "../../domain/scan.ts";
 import { routes } from "./route.ts";
 import { done, email, groupName, moneyOut, terminalName, time, typedLogin, version } from "./shapes.ts";
 
@@ -51,6 +51,7 @@ const scanView = z
     pages: z.int().exactOptional(),
     /** The scan's end is missing. */
     cut: z.literal(true).exactOptional(),
+    cutReason: z.enum(cutReasons).exactOptional(),
     to: target.exactOptional(),
     /** Recipient, where it is sent as an Internet fax. */
     faxTo: z.string().exactOptional(),
@@ -86,6 +87,11 @@ const kioskScanView = z
     pages: z.int().exactOptional(),
     bytes: z.int().exactOptional(),
     cut: z.literal(true).exactOptional(),
+    cutReason: z.enum(cutReasons).exactOptional(),
+    /** Id of the last scan that this person started at the scanner's own panel, where only a part of it has come. */
+    cutUpload: z.string().exactOptional(),
+    /** A scanner beside this screen sends scans from its own panel. */
+    uploads: z.literal(true).exactOptional(),
     sentence: z.string().exactOptional(),
   })
   .meta({ id: "KioskScan" });
@@ -190,6 +196,8 @@ export const scanRoutes = routes({
       scanner: scannerParams.shape.scanner,
       color: z.enum(["color", "grey"]),
       duplex: z.boolean(),
+      /** Default: `any`, all of the glass or the feeder. */
+      size: z.enum(scanSizes).exactOptional(),
       to: target,
     }),
     answer: kioskScanView,

@@ -11,6 +11,7 @@ export const scans = {
 
   "detail.scan-busy": "the scanner is busy",
   "detail.scan-jam": "paper is stuck in the scanner",
+  "detail.scan-size": "this scanner doesn't take paper of that size",
   "detail.scan-silent": "the scanner doesn't answer",
   "detail.share": "a shared folder, such as //server/share",
   "detail.folder-away": "the file server doesn't answer",
@@ -50,6 +51,13 @@ export const scans = {
   "scan.problem.fax-refused": "This fax was refused. Check its address and send it again.",
   "scan.problem.right-missing": "You can't scan here. Ask your administrator.",
 
+  "scan.cut.jam": "Paper jammed. Scan the missing pages again.",
+  "scan.cut.scanner": "The scanner stopped early. Scan the missing pages again.",
+  "scan.cut.stopped": "You stopped this scan. Pages may be missing.",
+  "scan.cut.limit": "This scan is too long. Scan the rest separately.",
+  "scan.cut.transfer": "Only part of this scan arrived. Scan it again.",
+  "scan.cut.mark": "incomplete",
+
   "scan.mail.text": "Here is your scan.",
   "scan.trial.name": "Quoin test.txt",
   "scan.trial.text": "Scans arrive here. You can delete this file.",
@@ -66,6 +74,7 @@ export const scans = {
   "portal.scans.arrived.mail": "Sent by e-mail",
   "portal.scans.arrived.folder": "Saved in your folder",
   "portal.scans.arrived.fax": "Fax sent to {address}",
+  "portal.scans.incomplete": "Incomplete",
   "portal.scans.cut": "Pages may be missing. Scan them again.",
   "portal.scans.unclaimed": "A scan from {scanner}, {at}. Is it yours?",
   "portal.scans.claim": "It's mine",
@@ -77,6 +86,8 @@ export const scans = {
   "kiosk.scan.grey": "Black and white",
   "kiosk.scan.one-sided": "One side",
   "kiosk.scan.two-sided": "Both sides",
+  "kiosk.scan.any-size": "Any size",
+  "kiosk.scan.cut": "Your scan is incomplete",
   "kiosk.scan.to": "Send to",
   "kiosk.scan.mail.most": "{size} at most",
   "kiosk.scan.start": "Scan now",
@@ -146,6 +157,7 @@ export const scans = {
   "admin.scans.state.arrived": "Delivered",
   "admin.scans.state.sending": "On its way",
   "admin.scans.state.waiting": "On the person's page",
+  "admin.scans.state.cut": "Incomplete",
   "admin.scans.assign": "Give to a person",
 
   "cli.help.scan": "scans, and where they go",

@@ -13,6 +13,7 @@ export const scans: Translation<typeof source> = {
 
   "detail.scan-busy": "le scanner est occupé",
   "detail.scan-jam": "du papier est coincé dans le scanner",
+  "detail.scan-size": "ce scanner ne prend pas ce format",
   "detail.scan-silent": "le scanner ne répond pas",
   "detail.share": "un dossier partagé, tel que //serveur/partage",
   "detail.folder-away": "le serveur de fichiers ne répond pas",
@@ -52,6 +53,13 @@ export const scans: Translation<typeof source> = {
   "scan.problem.fax-refused": "Ce fax a été refusé. Vérifiez l'adresse et renvoyez-le.",
   "scan.problem.right-missing": "Vous ne pouvez pas numériser ici. Demandez à votre administrateur.",
 
+  "scan.cut.jam": "Bourrage papier. Numérisez les pages manquantes.",
+  "scan.cut.scanner": "Le scanner s'est arrêté trop tôt. Numérisez les pages manquantes.",
+  "scan.cut.stopped": "Vous avez arrêté la numérisation. Des pages peuvent manquer.",
+  "scan.cut.limit": "Document trop long. Numérisez la suite à part.",
+  "scan.cut.transfer": "Ce document n'est arrivé qu'en partie. Numérisez-le à nouveau.",
+  "scan.cut.mark": "incomplet",
+
   "scan.mail.text": "Voici votre numérisation.",
   "scan.trial.name": "Test Quoin.txt",
   "scan.trial.text": "Les numérisations arrivent ici. Vous pouvez supprimer ce fichier.",
@@ -68,6 +76,7 @@ export const scans: Translation<typeof source> = {
   "portal.scans.arrived.mail": "Envoyée par e-mail",
   "portal.scans.arrived.folder": "Rangée dans votre dossier",
   "portal.scans.arrived.fax": "Fax envoyé à {address}",
+  "portal.scans.incomplete": "Incomplet",
   "portal.scans.cut": "Des pages peuvent manquer. Numérisez-les à nouveau.",
   "portal.scans.unclaimed": "Une numérisation vient de {scanner}, {at}. C'est la vôtre ?",
   "portal.scans.claim": "C'est la mienne",
@@ -79,6 +88,8 @@ export const scans: Translation<typeof source> = {
   "kiosk.scan.grey": "Noir et blanc",
   "kiosk.scan.one-sided": "Recto",
   "kiosk.scan.two-sided": "Recto verso",
+  "kiosk.scan.any-size": "Tout format",
+  "kiosk.scan.cut": "Numérisation incomplète",
   "kiosk.scan.to": "Envoyer vers",
   "kiosk.scan.mail.most": "{size} au plus",
   "kiosk.scan.start": "Numériser",
@@ -148,6 +159,7 @@ export const scans: Translation<typeof source> = {
   "admin.scans.state.arrived": "Remise",
   "admin.scans.state.sending": "En route",
   "admin.scans.state.waiting": "Sur la page de la personne",
+  "admin.scans.state.cut": "Incomplète",
   "admin.scans.assign": "Attribuer à une personne",
 
   "cli.help.scan": "les numérisations, et où elles vont",

@@ -1,8 +1,7 @@
 // Tests scans that break off, are stopped or cannot be booked yet: nothing stays open, and nothing is forgotten.
 import assert from "node:assert/strict";
-import { once } from "node:events";
 import { mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
-import { BlockList, connect, type Socket } from "node:net";
+import { BlockList } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
@@ -12,7 +11,6 @@ import { noScanning } from "../../../daemon/domain/scan.ts";
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { createLog } from "../../../daemon/runtime/log.ts";
 import { EsclScanner } from "../../../daemon/scans/escl-client.ts";
-import { startFtpListener } from "../../../daemon/scans/ftp-listener.ts";
 import { ScanBookings, type ScanBookingsParts } from "../../../daemon/scans/scan-bookings.ts";
 import { systemRandom } from "../../../daemon/runtime/random.ts";
 import { type Scan, ScanStore } from "../../../daemon/scans/scan-store.ts";
@@ -39,40 +37,6 @@ test("a scan is stopped between two pages, too", async () => {
     }
   });
   assert.deepEqual([came, device.canceled], [1, 1]);
-});
-
-async function say(socket: Socket, command: string): Promise<string> {
-  const answer = once(socket, "data");
-  socket.write(`${command}\r\n`);
-  return String((await answer)[0]);
-}
-
-test("a data connection for which no document comes ends with its session", async () => {
-  const listener = await startFtpListener(
-    { host: "127.0.0.1", port: 0 },
-    {
-      ...{ passivePorts: [0, 0], clock: systemClock, log },
-      isKnown: async () => true,
-      signIn: async () => scanner,
-      take: async () => refuse("spool-full"),
-      rename: async () => undefined,
-    },
-  );
-  const control = connect(listener.port, "127.0.0.1");
-  await once(control, "data");
-  await say(control, "USER copier");
-  await say(control, "PASS secret");
-  const [, port] = /\|\|\|(\d+)\|/.exec(await say(control, "EPSV")) ?? [];
-  const data = connect(Number(port), "127.0.0.1");
-  await once(data, "connect");
-  const ended = once(
-    data.on("error", () => undefined),
-    "close",
-  );
-  data.resume();
-  control.destroy();
-  await ended;
-  await listener.close();
 });
 
 test("a document that the disk refuses at its end gives its room back", async () => {

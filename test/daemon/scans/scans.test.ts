@@ -1,96 +1,21 @@
 // Tests whose a scan is, where it goes, and that nobody reads it on the disk meanwhile.
 import assert from "node:assert/strict";
-import { once } from "node:events";
-import { mkdir, mkdtemp, readdir, readFile, rm } from "node:fs/promises";
+import { mkdir, readdir, readFile } from "node:fs/promises";
 import { BlockList } from "node:net";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type TestContext, test } from "node:test";
-import type { ScannerName, TerminalName, UserId } from "../../../daemon/domain/ids.ts";
+import { test } from "node:test";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
-import { noScanning, type Scanning } from "../../../daemon/domain/scan.ts";
-import type { Rights } from "../../../daemon/domain/right.ts";
 import { textOf } from "../../../daemon/printing/jobs/remote-documents.ts";
-import type { Mail, MailFailure } from "../../../daemon/mail/smtp.ts";
-import { type Clock, systemClock } from "../../../daemon/runtime/clock.ts";
+import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { createLog } from "../../../daemon/runtime/log.ts";
-import { systemRandom } from "../../../daemon/runtime/random.ts";
-import { type Scan, ScanStore } from "../../../daemon/scans/scan-store.ts";
-import { Scans, type ScansParts } from "../../../daemon/scans/scans.ts";
+import type { Scan } from "../../../daemon/scans/scan-store.ts";
+import type { Scans } from "../../../daemon/scans/scans.ts";
 import { TerminalScans } from "../../../daemon/scans/terminal-scans.ts";
-import { TerminalVisits } from "../../../daemon/scans/terminal-visits.ts";
 import { startEsclScanner } from "../../fakes/escl-scanner.ts";
 import { scannedPage } from "../../fakes/scanned-page.ts";
 import { type FileServer, startFileServer } from "../../fakes/smbd.ts";
 import { needs } from "../../setup/tools.ts";
-
-const [amelie, hugo] = ["u-amelie" as UserId, "u-hugo" as UserId];
-const [hall, scanner] = ["hall" as TerminalName, "copier" as ScannerName];
-const marker = "a line that no disk may hold";
-const pdf = Buffer.from(`%PDF-1.4\n${marker}\n%%EOF\n`);
-const people = new Map(
-  [amelie, hugo].map((id) => [
-    id,
-    { id, login: id.slice(2), name: id, groups: id === hugo ? ["guests"] : [], email: `${id}@school.example` },
-  ]),
-);
-
-interface Site {
-  readonly scans: Scans;
-  readonly visits: TerminalVisits;
-  readonly directory: string;
-  readonly mails: Mail[];
-  scanning: Scanning;
-  rights: Rights;
-  mailFails: MailFailure | undefined;
-  /** Store of the last start. */
-  store: ScanStore;
-  /** The count of pages does not end before the box stops. */
-  isCountStuck: boolean;
-  again(): Promise<Scans>;
-}
-
-async function site(t: TestContext, clock: Clock = systemClock): Promise<Site> {
-  const directory = await mkdtemp(join(tmpdir(), "quoin-scans-"));
-  const visits = new TerminalVisits(clock);
-  const log = createLog({ level: "error", sink: { write: () => undefined } });
-  const open: Scans[] = [];
-  const start = async (): Promise<Scans> => {
-    const store = await ScanStore.open({
-      ...{ directory, boxKey: new Uint8Array(32).fill(7), clock, random: systemRandom, log },
-      limits: { documentBytes: 1e6, totalBytes: 2e6, keepFreeBytes: 0 },
-    });
-    made.store = store;
-    const ask = ({ name, id }: { readonly name: string; readonly id?: UserId }): unknown =>
-      name === "scanning" ? made.scanning : name === "copiers" ? [] : name === "rights" ? made.rights : id && people.get(id);
-    const scans = new Scans({
-      ...{ store, visits, clock, log, zone: "Europe/Paris", language: () => "en", keepDays: () => 14 },
-      accounting: { ask } as unknown as ScansParts["accounting"],
-      secrets: { unseal: (text) => text },
-      mailer: { isSetUp: true, attempt: async (mail) => made.mailFails ?? void made.mails.push(mail) },
-      inspect: async (_format, _open, _bytes, signal) => {
-        if (made.isCountStuck) await once(signal, "abort");
-        signal.throwIfAborted();
-        return { pages: [{ color: false, size: "A4" }], copies: 1 } as never;
-      },
-    });
-    open.push(scans);
-    return scans;
-  };
-  const made = {
-    ...{ directory, visits, mails: [] as Mail[], rights: {} as Rights, mailFails: undefined as MailFailure | undefined, again: start },
-    scanning: { ...noScanning, scanners: [{ name: scanner, terminal: hall }] } as Scanning,
-    scans: undefined as unknown as Scans,
-    store: undefined as unknown as ScanStore,
-    isCountStuck: false,
-  };
-  made.scans = await start();
-  t.after(async () => {
-    for (const scans of open) await scans.close();
-    await rm(directory, { recursive: true, force: true });
-  });
-  return made;
-}
+import { amelie, hall, hugo, marker, pdf, people, scanner, site, until } from "./site.ts";
 
 async function* pieces(...all: readonly Uint8Array[]): AsyncGenerator<Uint8Array> {
   yield* all;
@@ -100,15 +25,6 @@ async function take(scans: Scans, document = pdf): Promise<Scan> {
   const scan = await scans.take({ scanner, name: "Scan.pdf", document: pieces(document) });
   assert(!isRefusal(scan), JSON.stringify(scan));
   return scan;
-}
-
-async function until<T>(look: () => T | undefined | false): Promise<T> {
-  for (let tries = 0; tries < 600; tries++) {
-    const found = look();
-    if (found) return found;
-    await systemClock.sleep(50);
-  }
-  throw new Error("it never came");
 }
 
 async function liesSealed(directory: string): Promise<void> {
@@ -270,6 +186,29 @@ test("a scan that was cut off is kept with a warning, and goes nowhere by itself
   assert.equal(scan.isCut, true);
   await until(() => made.scans.of(amelie)[0]?.to === "mail");
   assert.equal(made.scans.of(amelie)[0]?.nextAt, undefined);
+  assert.deepEqual(made.store.unbooked(), []);
+  // Its owner has it mailed all the same.
+  await made.scans.send(scan.id, "mail");
+  const mail = await until(() => made.mails[0]);
+  assert.deepEqual([mail.subject, mail.attachments?.[0]?.name], ["Scan (incomplete).pdf", "Scan (incomplete).pdf"]);
+  assert.match(mail.text, /Only part of this scan arrived/);
+});
+
+test("a scan at the terminal that outgrows the limit keeps the pages that fit, and says so", async (t) => {
+  const page = scannedPage(1);
+  await using device = await startEsclScanner(() => page);
+  const { scans, visits } = await site(t, systemClock, page.length * 3.5);
+  const log = createLog({ level: "error" });
+  const closed = () => new BlockList();
+  const terminal = new TerminalScans({ scans, visits, clock: systemClock, log, closed, accept: async () => true, stay: () => undefined });
+  t.after(() => terminal.close());
+  visits.begin(hall, amelie);
+  device.sheets = 6;
+  terminal.start(hall, { user: amelie, scanner: { name: scanner, escl: device.address }, to: "portal", color: "grey", duplex: false });
+  await until(() => terminal.of(hall, amelie)?.state !== "scanning");
+  const { state, pages, cutReason } = terminal.of(hall, amelie) ?? {};
+  assert.deepEqual([state, pages, cutReason, device.canceled], ["ready", 3, "limit", 1]);
+  assert.deepEqual([scans.all()[0]?.isCut, scans.all()[0]?.pages], [true, 3]);
 });
 
 test("more than there is room for is refused, and leaves nothing", async (t) => {

@@ -110,8 +110,8 @@ function LatestScans() {
   );
 }
 
-const stateOf = ({ arrivedAt, nextAt }: Scan): "arrived" | "sending" | "waiting" =>
-  arrivedAt !== undefined ? "arrived" : nextAt !== undefined ? "sending" : "waiting";
+const stateOf = ({ arrivedAt, nextAt, cut }: Scan): "arrived" | "sending" | "cut" | "waiting" =>
+  arrivedAt !== undefined ? "arrived" : nextAt !== undefined ? "sending" : cut ? "cut" : "waiting";
 
 const scanColumns = ({ say, when, language }: Words, assign: (scan: Scan) => void): Column<Scan>[] => [
   { key: "at", head: say("payments.at"), text: ({ at }) => when(at), sort: ({ at }) => at },
@@ -140,7 +140,7 @@ const scanColumns = ({ say, when, language }: Words, assign: (scan: Scan) => voi
     text: (scan) => say(`admin.scans.state.${stateOf(scan)}`),
     show: (scan) => (
       <div>
-        <State tone={scan.problem !== undefined ? "needs" : stateOf(scan) === "arrived" ? "ready" : "waiting"}>
+        <State tone={scan.problem !== undefined || stateOf(scan) === "cut" ? "needs" : stateOf(scan) === "arrived" ? "ready" : "waiting"}>
           {say(`admin.scans.state.${stateOf(scan)}`)}
         </State>
         {scan.problem !== undefined && (
