@@ -142,7 +142,8 @@ export class EsclScanner {
     for (let tries = 1; ; tries++) {
       const response = await this.#ask(new URL("NextDocument", url), { signal }, mostPageBytes);
       if (response.status === 200 && response.body.length > 0) return response.body;
-      const status = await this.#readStatus(signal);
+      // A scanner at work may be too busy for its status.
+      const status = await this.#readStatus(signal).catch(() => undefined);
       const job = status?.jobs.find(({ id }) => id === jobIdOf(url.pathname));
       const verdict = judgeMissingPage({ httpStatus: response.status, status, job, tries, quirks });
       if (verdict === "end") return undefined;

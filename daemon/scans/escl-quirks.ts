@@ -1,4 +1,4 @@
-// Where eSCL scanners depart from the specification, by model. The models are those that sane-airscan names (airscan-escl.c).
+// Lists where eSCL scanners depart from the specification, by model. The models are those that sane-airscan names (airscan-escl.c).
 
 export interface ScannerQuirks {
   /** Takes jobs only with `Host: localhost`. */

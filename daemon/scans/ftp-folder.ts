@@ -1,4 +1,4 @@
-// What each scanner sees by FTP: the files and folders that it has sent in the last minutes, also in an earlier connection. A scan is in the
+// Keeps what a scanner sees by FTP: the files and folders that it has sent in the last minutes, also in an earlier connection. A scan is in the
 // store at once, but stays provisional for a moment, in which its scanner may rename, extend or delete it. Test and lock files live here only.
 import { posix } from "node:path";
 import { defined } from "../domain/defined.ts";

@@ -13,7 +13,7 @@ export interface ReceivedScan {
 const startBytes = 4096;
 const endBytes = 2048;
 
-/** What a file of each format has in its last bytes. */
+/** Marks that a file of each format has in its last bytes. */
 const endMarks: Readonly<Partial<Record<DocumentFormat, string>>> = {
   "application/pdf": "%%EOF",
   "image/jpeg": "\xff\xd9",

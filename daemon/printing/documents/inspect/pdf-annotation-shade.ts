@@ -102,7 +102,7 @@ function readNumbers(file: PdfFile, list: PdfValue): readonly number[] {
   return values.filter((value) => typeof value === "number");
 }
 
-/** Of three components (RGB) or four (CMYK); any other number of them is grey or transparent. */
+/** Measures a colour of three components (RGB) or four (CMYK); any other number of them is grey or transparent. */
 function measureShade(components: readonly number[]): number {
   if (components.length !== 3 && components.length !== 4) return 0;
   const [first = 0, second = 0, third = 0, black = 0] = components.map((value) => Math.min(1, Math.max(0, value || 0)));
