@@ -4,6 +4,7 @@ import { type DocumentFormat, mostCopies } from "../domain/document.ts";
 import type { JobId } from "../domain/ids.ts";
 import type { JobSource } from "../domain/job.ts";
 import { defaultTicket } from "../domain/queue-defaults.ts";
+import { formatAsOriginal } from "../domain/original.ts";
 import { isRefusal, refuse } from "../domain/refusal.ts";
 import type { Queue } from "../domain/printing.ts";
 import { mayTouchAs } from "../ipp/server/caller.ts";
@@ -64,7 +65,8 @@ export function legacyJobs({ service, directory, maxDocumentBytes, keepFreeBytes
     try {
       // An empty connection is a port scan.
       if (isEmpty) return undefined;
-      const known = isRefusal(format) || takes(queue, format) ? format : refuse("document-format-not-supported");
+      const known =
+        formatAsOriginal(queue, format) ?? (isRefusal(format) || takes(queue, format) ? format : refuse("document-format-not-supported"));
       if (isRefusal(known)) service.notTaken(submission, known);
       const outcome = isRefusal(known) ? known : await service.submit(submission, known, document);
       if (isRefusal(outcome))

@@ -401,8 +401,9 @@ const documentsOf = ({
   deletions,
   stops,
   spool,
-}: ListenersParts["printing"]): Pick<Deps, "away" | "locks" | "deletions" | "stops" | "pictures"> => ({
-  ...{ away, locks, deletions, stops },
+  inspect,
+}: ListenersParts["printing"]): Pick<Deps, "away" | "locks" | "deletions" | "stops" | "pictures" | "inspect"> => ({
+  ...{ away, locks, deletions, stops, inspect },
   pictures: spool.pictures,
 });
 

@@ -140,9 +140,11 @@ export function createPrintService(parts: PrintServiceParts): PrintService {
   };
 
   const separated =
-    (_queue: QueueName | undefined, format: string, stream: DocumentStream): Incoming =>
-    () =>
-      separateDocuments(stream, format as DocumentFormat);
+    (queue: QueueName | undefined, format: string, stream: DocumentStream): Incoming =>
+    async () =>
+      queue !== undefined && accounting.ask({ name: "queue", queue })?.raw
+        ? { first: stream }
+        : separateDocuments(stream, format as DocumentFormat);
 
   const present = (user: User | undefined): User | undefined => (user && isPresent(user, clock.now()) ? user : undefined);
 

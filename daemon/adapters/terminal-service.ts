@@ -6,6 +6,7 @@ import type { JobId, PrinterName, TerminalName, UserId } from "../domain/ids.ts"
 import type { Ticket } from "../domain/document.ts";
 import { isLeaving, type Job } from "../domain/job.ts";
 import { isFresh } from "../domain/message.ts";
+import { omissionsOf } from "../domain/original.ts";
 import { plain } from "../domain/plain.ts";
 import { displayName, finishingsOf, leftOut, type Terminal } from "../domain/printing.ts";
 import { hasPermission } from "../domain/permissions.ts";
@@ -111,11 +112,14 @@ export function createTerminalService({
       const gone = job && away(job);
       const able = accounting.ask({ name: "printer", printer })?.capabilities;
       const facts = job?.document?.facts;
+      const quote = facts?.driver || facts?.original ? accounting.ask({ name: "quote", job: id, printer, ticket }) : undefined;
       return {
         ...stoppedAt(monitor, printer),
         finishings: finishingsOf([able]),
         ...(able ? { options: able } : {}),
-        ...(facts ? { leavesOut: leftOut(ticket, facts, able, job?.document?.format) } : {}),
+        ...(facts
+          ? { leavesOut: omissionsOf(quote && !isRefusal(quote) ? quote : {}, facts, leftOut(ticket, facts, able, job?.document?.format)) }
+          : {}),
         ...(gone ? { away: gone } : {}),
         ...(job && mayKeepColor(accounting, job, printer) ? { keepsColor: true } : {}),
       };

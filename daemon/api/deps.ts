@@ -40,6 +40,7 @@ import type { ListPins } from "../people/list-pins.ts";
 import type { ZoneFinding } from "../network/zone-check.ts";
 import type { OnlinePayments } from "../payments/online-payments.ts";
 import type { SourceRuns } from "../people/sources/runs.ts";
+import type { Inspection } from "../printing/documents/inspect/inspection.ts";
 import type { OnceRequest } from "../printing/jobs/release.ts";
 import type { Stops } from "../printing/jobs/stops.ts";
 import type { PageCounts } from "../printing/printers/page-counts.ts";
@@ -134,6 +135,7 @@ export interface Deps {
   };
   /** Pictures of the first pages of documents that wait here. */
   readonly pictures: Pick<Pictures, "has" | "read">;
+  readonly inspect: Inspection["inspect"];
   /** Taken like any other job: durable once this answers. */
   readonly upload: (upload: Upload) => Promise<Job | Refusal>;
   readonly status: () => BoxStatus | Promise<BoxStatus>;

@@ -1,4 +1,5 @@
 // Findings of a running box about itself, for `quoin doctor` and the console's home page.
+import type { PrinterName } from "../domain/ids.ts";
 import { acmeSentence } from "./certificate.ts";
 import { covers } from "../certificates/names.ts";
 import { isAwaited } from "../domain/approval.ts";
@@ -15,7 +16,8 @@ import { fill, type Language } from "../words/say.ts";
 import { standstillSentence } from "../words/standstill.ts";
 import { supplyName } from "../words/supplies.ts";
 import type { FindingView } from "./contract/box.ts";
-import { printerTitles } from "./job-printers.ts";
+import { listOverruns } from "./drivers.ts";
+import { printerName, printerTitles } from "./job-printers.ts";
 import { problemSentence } from "./sources.ts";
 import { unexplainedAnywhere } from "./unexplained.ts";
 import type { BoxStatus, Deps, DeviceCondition } from "./deps.ts";
@@ -55,6 +57,7 @@ export function urgentFindings(deps: Deps, status: BoxStatus, language: Language
     ...setUp(deps),
     ...printers(deps, status, language),
     ...queues(deps),
+    ...overruns(deps),
     ...codes(deps),
     ...sources(deps, language),
     ...claimedCards(deps),
@@ -110,6 +113,14 @@ function* backups({ accounting, clock }: Deps, language: Language): Iterable<Fin
   if (paused) yield { level: "needs", code: "backup-paused" };
   else if (failure) yield { level: "needs", code: "backup-failed", facts: backupFailureFacts(language, failure.problem) };
   else if (isOverdue(backup, clock.now())) yield { level: "needs", code: "backup-overdue", facts: { at: last } };
+}
+
+/** Originals of which a printer counted more pages than the box. */
+function* overruns(deps: Deps): Iterable<FindingFacts> {
+  for (const { job, login, printer, counted, reserved } of listOverruns(deps)) {
+    const facts = { job, counted, reserved, printer: printerName(deps, printer as PrinterName), ...defined({ login }) };
+    yield { level: "needs", code: login === undefined ? "overrun-unowned" : "overrun", subject: job, facts };
+  }
 }
 
 /** Large acts that wait for a second administrator. */
@@ -209,7 +220,7 @@ const supplySentence = (language: Language, { name, level = 0, waste }: Supply):
 
 /** Or cannot be: a folder's paper log is exact by itself, and a print server does not know what comes out. */
 const isCalibrated = ({ uri, capabilities, ...printer }: Printer): boolean =>
-  countingOf(printer) !== undefined || uri.startsWith("folder:") || capabilities?.passesOn === true;
+  countingOf(printer) !== undefined || uri.startsWith("folder:") || uri.includes("takes=RAW") || capabilities?.passesOn === true;
 
 function* queues(deps: Deps): Iterable<FindingFacts> {
   const names = deps.accounting.ask({ name: "printers" }).map((printer) => printer.name);

@@ -2,6 +2,7 @@
 import type { PrinterName, UserId } from "../domain/ids.ts";
 import type { Job } from "../domain/job.ts";
 import type { Money } from "../domain/money.ts";
+import { omissionsOf } from "../domain/original.ts";
 import type { Quote } from "../domain/price.ts";
 import { leftOut } from "../domain/printing.ts";
 import { isOnlyColor, isRefusal, type Refusal } from "../domain/refusal.ts";
@@ -27,7 +28,7 @@ export function printersForJob(deps: Deps, job: Job, language: Language, conditi
             state,
             price: quote.total,
             ...missingOf(deps, job.sender.user, quote.total),
-            ...otherwise(deps, job, printer, language),
+            ...otherwise(deps, job, printer, quote, language),
             ...ruledAt(deps, job, printer, quote),
           };
     })
@@ -81,9 +82,10 @@ function hindrance({ price, state, missing, otherwise }: JobPlace): number {
 export const standsStill = (state: string): boolean => state === "stopped" || state === "unreachable";
 
 /** Differences in the print, with the words of the screen beside that printer. */
-function otherwise({ accounting }: Deps, job: Job, printer: PrinterName, language: Language): Pick<JobPlace, "otherwise"> {
+function otherwise({ accounting }: Deps, job: Job, printer: PrinterName, quote: Quote, language: Language): Pick<JobPlace, "otherwise"> {
   const facts = job.document?.facts;
-  const left = facts ? leftOut(job.ticket, facts, accounting.ask({ name: "printer", printer })?.capabilities, job.document?.format) : [];
+  const able = accounting.ask({ name: "printer", printer })?.capabilities;
+  const left = facts ? omissionsOf(quote, facts, leftOut(job.ticket, facts, able, job.document?.format)) : [];
   return left.length === 0
     ? {}
     : { otherwise: left.map((what) => say(language, `screen.leaves-out.${what}`, { printer: printerName({ accounting }, printer) })) };

@@ -6,6 +6,7 @@ import { fill } from "../words/index.ts";
 import { printAddress } from "./address.ts";
 import type { QueueView, queueRoutes } from "./contract/printing.ts";
 import type { Deps } from "./deps.ts";
+import { driverOfRequest, originalsView } from "./drivers.ts";
 import type { Handlers } from "./handler.ts";
 
 export const queueHandlers: Handlers<typeof queueRoutes> = {
@@ -22,6 +23,7 @@ export const queueHandlers: Handlers<typeof queueRoutes> = {
       printers,
       ...defined({ title, trustedComputers, leastStrength: least, release, tell, closed }),
       ...defined({ defaults: body.defaults }),
+      ...defined({ driver: body.driver && driverOfRequest(body.driver, printers), raw: body.raw }),
       ...(paused === undefined ? {} : pausing(paused, deps.accounting.ask({ name: "queue", queue: params.queue }))),
     };
     const outcome = await deps.accounting.propose({
@@ -78,6 +80,7 @@ function queueView(deps: Deps, queue: Queue, ipp: string): QueueView {
     tell: queue.tell,
     closed: queue.closed ?? false,
     paused: queue.pausedSince !== undefined && queue.pausedSince !== false,
+    ...originalsView(queue),
     default: deps.accounting.ask({ name: "default-queue" })?.name === queue.name,
     defaults: queue.defaults ?? {},
     uri: printAddress(ipp, queue.name),

@@ -12,6 +12,7 @@ import { permissionFor, routesOfVisits } from "./contract/access.ts";
 import { type Contract, contract, type RouteName } from "./contract/index.ts";
 import type { Route, RouteAudience } from "./contract/route.ts";
 import type { Deps } from "./deps.ts";
+import { driverHandlers } from "./drivers.ts";
 import type { Call, FileAnswer, Handler, Handlers } from "./handler.ts";
 import { clusterHandlers } from "./cluster.ts";
 import { delegationHandlers } from "./delegations.ts";
@@ -113,6 +114,7 @@ export const handlers: Handlers<Contract> = {
   ...discoveryHandlers,
   ...importHandlers,
   ...printServerHandlers,
+  ...driverHandlers,
   ...printOfferHandlers,
   ...sourceHandlers,
   ...privacyHandlers,

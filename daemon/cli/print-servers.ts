@@ -94,7 +94,7 @@ const serverVerbs = (server: ReturnType<typeof withPlaces>, run: RunCommand, lan
       run((context, args) =>
         onServer(context, args, async (deps) => {
           const queues = queuesNamed(context, await cupsQueues(deps.cups, deps.directory), { ...args, all: false });
-          return driverless(context, await replaceDrivers(deps, queues));
+          return driverless(context, await replaceDrivers(deps, queues, (queue) => endRawMode(context, queue)));
         }),
       ),
     )
@@ -172,8 +172,13 @@ async function boxQueues(context: Context, { mode, trust }: { readonly mode: Mod
       const answer = await client.call("PUT /api/v1/printers/{printer}", { params: { printer }, body: about });
       return answer.printer.askedAt === undefined && !answer.printer.uri.includes("takes=") ? undefined : answer.printer.formats;
     },
-    async addQueue(queue, { printer, title }) {
-      const asked = { params: { queue }, body: { mode, printers: [printer], title, makeDefault: false } };
+    inspect: (document) =>
+      client.call("POST /api/v1/print-servers/driver-trials", { document }).catch((error: unknown) => {
+        if (error instanceof ProblemAnswer && error.problem.code.startsWith("document-")) return undefined;
+        throw error;
+      }),
+    async addQueue(queue, { printer, ...about }) {
+      const asked = { params: { queue }, body: { mode, printers: [printer], ...about, makeDefault: false } };
       const address = reached((await client.call("PUT /api/v1/queues/{queue}", asked)).uri);
       own ??= trust ? ownAddressFor(address) : Promise.resolve(undefined);
       const trusted = await own;
@@ -183,6 +188,16 @@ async function boxQueues(context: Context, { mode, trust }: { readonly mode: Mod
     },
     ...boxRemovals(context),
   };
+}
+
+/** Has a raw queue of the box read its documents, and its printers say what they take. */
+async function endRawMode({ client }: Context, queue: string): Promise<void> {
+  const { mode, printers = [], raw } = (await client.call("GET /api/v1/queues", {})).queues.find(({ name }) => name === queue) ?? {};
+  if (!raw || mode === undefined) return;
+  for (const { name: printer, uri } of (await client.call("GET /api/v1/printers", {})).printers)
+    if (printers.includes(printer) && uri.endsWith("?takes=RAW"))
+      await client.call("PUT /api/v1/printers/{printer}", { params: { printer }, body: { uri: uri.replace("?takes=RAW", "") } });
+  await client.call("PUT /api/v1/queues/{queue}", { params: { queue }, body: { mode, printers, raw: false, makeDefault: false } });
 }
 
 /** A box that does not answer is asked once, not for each of its queues. */
@@ -213,7 +228,7 @@ async function listed({ language }: Context, { cups, directory, drivers, record 
   };
   const queues = await Promise.all(
     (await cupsQueues(cups, directory)).map(async ({ device, ...queue }) => {
-      const writes = await drivers.outputOf(join(directory, "ppd", `${queue.name}.ppd`));
+      const { writes } = await drivers.tryOut(join(directory, "ppd", `${queue.name}.ppd`));
       const address = addressOfDevice(device ?? "", writes);
       const why: KeepReason | undefined =
         device === undefined ? "unsaved" : "why" in address ? address.why : writes === "unknown" ? "driver" : undefined;
@@ -237,7 +252,17 @@ const whyKept = (language: Language, why: KeepReason, name: string): string =>
   why === "driver" ? say(language, "print-server.why.driver", { name: shellWord(name) }) : say(language, `print-server.why.${why}`);
 
 /** Reasons that no second try removes. */
-const lasting: readonly (KeepReason | undefined)[] = ["cable", "password", "device", "announced", "driver", "language"];
+const lasting: readonly (KeepReason | undefined)[] = [
+  "cable",
+  "password",
+  "device",
+  "announced",
+  "driver",
+  "language",
+  "not-counted",
+  "stores",
+  "extra-pages",
+];
 
 /** The way to count those queues that cannot print through a box. */
 function howToCount(
@@ -266,7 +291,7 @@ function redirected({ language }: Context, queues: readonly RedirectOutcome[]): 
     if (queue.driverless) return say(language, "print-server.driverless");
     return queue.counts === "estimated"
       ? say(language, "print-server.redirected.estimated", { name: queue.name })
-      : say(language, "print-server.redirected");
+      : say(language, queue.passes ? `print-server.redirected.${queue.passes}` : "print-server.redirected");
   };
   const [queue = "", device = "", , last = ""] = headOf(language);
   return {

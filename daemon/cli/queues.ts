@@ -6,10 +6,11 @@ import { type Cli, type Context, type RunCommand, Usage } from "./context.ts";
 import { listed } from "./input.ts";
 import { leastLabel, modeLabel } from "./labels.ts";
 import { defaultsLines, parseQueueDefaults } from "./print-options.ts";
+import { driverFieldsOf, driverOptionsOf, overrunCommands } from "./queue-drivers.ts";
 import { table } from "./table.ts";
 
 export const queueCommands = (cli: Cli, run: RunCommand, language: Language): Cli =>
-  cli.command("queue", say(language, "cli.help.queue"), (queue) => queueVerbs(queue, run, language));
+  cli.command("queue", say(language, "cli.help.queue"), (queue) => queueVerbs(overrunCommands(queue, run, language), run, language));
 
 const named = (y: Cli) => y.positional("name", { type: "string", demandOption: true });
 
@@ -43,6 +44,7 @@ const queueVerbs = (queue: Cli, run: RunCommand, language: Language): Cli =>
           })
           .option("options", { type: "string", requiresArg: true, describe: say(language, "cli.option.queue-defaults") })
           .option("default", { type: "boolean", describe: say(language, "cli.option.default") })
+          .options(driverOptionsOf(language))
           // --direct and --tracked look as if they took the printer's name.
           .middleware(({ _: typed }) => {
             const name = typed[2];
@@ -59,6 +61,7 @@ const queueVerbs = (queue: Cli, run: RunCommand, language: Language): Cli =>
             ...(trust === undefined ? {} : { trustedComputers: listed(trust) }),
             ...defined({ least, release, tell }),
             ...(args.options === undefined ? {} : { defaults: parseQueueDefaults(context, args.options) }),
+            ...driverFieldsOf(args),
           },
         });
         return { value: view, lines: [say(context.language, "cli.queue-added", { uri: view.uri }), ...defaultsLines(context, [view])] };

@@ -107,9 +107,23 @@ export interface DocumentCommands {
 export type PackedFacts = Omit<DocumentFacts, "pages"> & {
   /** The document asked for these sides itself, not its client: a printer without them prints it all the same. */
   readonly ownSides?: Sides;
+  /** Present where its queue may pass it on unconverted. */
+  readonly original?: OriginalFacts;
   /** One letter of its size per page, upper case where it has colour. */
   readonly pages: string;
 };
+
+/** Kept with the facts of a document that came by a queue that is raw, or tied to its driver (`daemon/domain/original.ts`). */
+export interface OriginalFacts {
+  /** Name of the queue's driver; absent: the queue was raw. */
+  readonly driver?: string;
+  /** How the file prints by itself. */
+  readonly own: Ticket;
+  /** The job's ticket when it arrived at a raw queue, which ignores its clients' options. */
+  readonly sent?: Ticket;
+  /** Its pages could not be counted. It is recorded as one side. */
+  readonly uncounted?: true;
+}
 
 /** Limit of pages: inspection refuses more. Two records of so many pages fit in a transaction. */
 export const mostPages = 20_000;

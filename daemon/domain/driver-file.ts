@@ -1,10 +1,12 @@
-// What a printer driver wrote into a file besides its pages, and the blank backs that it drew between copies.
-import type { PackedFacts, Ticket } from "./document.ts";
+// What a printer driver wrote into a file besides its pages.
 import type { Finish } from "./finishes.ts";
 
 /** Options that only the printer of a driver carries out. They are lost when the box converts the file. */
 export const driverOptions = ["user-code", "tray", "paper-type", "output-bin", "finishing", "locked-print"] as const;
 export type DriverOption = (typeof driverOptions)[number];
+
+/** Names under which people are told before a print that one of these options, or storing, is left out. */
+export const driverOmissions = [...driverOptions.map((option) => `driver-${option}` as const), "driver-storing"] as const;
 
 /**
  * Commands that never reach a printer. `storing` keeps the job there for free reprints, `extra-pages` makes pages that nobody pays for,
@@ -26,33 +28,10 @@ export interface DriverSettings {
   readonly hasHeader?: true;
   /** Only comments ask for its copies or sides. A print server carries them out, a printer does not. */
   readonly needsServer?: true;
-  /** The document asks for its copies itself, so a count in the header would multiply them. */
+  /** A PCL 5 document asks for its copies itself, and `QTY` would multiply them. Drivers of other languages write the number twice. */
   readonly copiesInDocument?: true;
   /** The filters of CUPS have put the job's copies into the file, though CUPS also names them by IPP. */
   readonly copiesIncluded?: true;
   /** Each copy has this even number of pages, and its last one is blank. */
   readonly blankBackEvery?: number;
-}
-
-/** Finds the shortest run of pages that repeats to the end and ends with a blank back. `blanks`: page numbers, from 1. */
-export function findBlankBacks(pages: string, blanks: readonly number[]): number | undefined {
-  const isBlank = new Set(blanks);
-  const repeatsEvery = (length: number): boolean => {
-    for (let end = length; end <= pages.length; end += length)
-      if (!isBlank.has(end) || !pages.startsWith(pages.slice(0, length - 1), end - length)) return false;
-    return true;
-  };
-  return blanks.find((length) => length % 2 === 0 && pages.length % length === 0 && repeatsEvery(length));
-}
-
-/** Says whether the drawn blank pages are still the backs of copies when the document is printed by this ticket. */
-export const hasBlankBacks = ({ driver }: PackedFacts, { sides, numberUp, pageRanges }: Ticket): boolean =>
-  driver?.blankBackEvery !== undefined && sides !== "one-sided" && numberUp === 1 && pageRanges === undefined;
-
-/** The facts by which a job is charged: a file of several copies with blank backs counts as those copies without them. */
-export function billedFacts(facts: PackedFacts, ticket: Ticket): PackedFacts {
-  const { blankBackEvery: length, ...driver } = facts.driver ?? {};
-  if (length === undefined || !hasBlankBacks(facts, ticket)) return facts;
-  const copies = facts.pages.length / length;
-  return { ...facts, driver, pages: facts.pages.slice(0, length - 1), copiesInside: facts.copiesInside * copies };
 }

@@ -57,6 +57,8 @@ export interface ExpectedPages {
   readonly duplex: boolean;
   /** Number of A3 impressions, which some printers count as two; absent: none. */
   readonly large?: number;
+  /** The blank backs of the copies are pages of the document, which the printer may count. */
+  readonly drawnBacks?: true;
 }
 
 export interface Verdict {
@@ -151,7 +153,7 @@ function provenBy(
   profile: Pick<EvidenceProfile, "perCopy" | "countsBlankBacks"> | undefined,
 ): CountEvidence {
   const completed = final === "completed";
-  const blanks = profile?.countsBlankBacks === true;
+  const blanks = profile?.countsBlankBacks === true || expected.drawnBacks === true;
   // Stopped, a counter of one copy does not say in which copy.
   const whichCopy = profile?.perCopy !== true || completed || expected.copies === 1 || shown === 0;
   const all = profile?.perCopy && completed ? shown * expected.copies : shown;

@@ -1,4 +1,5 @@
 // Calculates the price of a print. A price is a list of lines, so that each can be explained; one half-up rounding for each line.
+import { billedFacts } from "./blank-backs.ts";
 import {
   copiesOf,
   type Impression,
@@ -12,6 +13,7 @@ import {
   tallyOfCopy,
   type Ticket,
 } from "./document.ts";
+import type { DriverOption } from "./driver-file.ts";
 import { type FinishKind, finishesOf, kindOfFinish } from "./finishes.ts";
 import { defined } from "./defined.ts";
 import type { PriceName, PrinterName } from "./ids.ts";
@@ -154,6 +156,10 @@ export interface Quote {
   readonly ruled?: RuledQuote;
   /** Absent: nothing was saved. */
   readonly savings?: Savings;
+  /** The printer gets the file as its driver wrote it. */
+  readonly original?: true;
+  /** Options of its driver that the conversion loses. */
+  readonly lost?: readonly DriverOption[];
 }
 
 /** Change that a print rule makes to a ticket. */
@@ -171,7 +177,8 @@ export interface RuledQuote {
 }
 
 /** Prices a whole document with all its copies, as this ticket prints it. */
-export function quote(facts: PackedFacts, ticket: Ticket, profile: OwnPrices): Quote {
+export function quote(document: PackedFacts, ticket: Ticket, profile: OwnPrices): Quote {
+  const facts = billedFacts(document, ticket);
   const sides = impressionsInCopy(facts, ticket);
   const copies = copiesOf(facts, ticket);
   const counts = tallyOfCopy(facts, ticket).map((entry) => ({ ...entry, count: entry.count * copies }));
@@ -208,7 +215,8 @@ function paperOf(facts: PackedFacts, ticket: Ticket, sheets: number, wholeCopies
  * The price of the first `k` impressions in output order, copies collated; sides that share a sheet count it once, and a copy that is not whole
  * is not stapled.
  */
-export function quoteFirst(facts: PackedFacts, ticket: Ticket, profile: OwnPrices, k: number): Quote {
+export function quoteFirst(document: PackedFacts, ticket: Ticket, profile: OwnPrices, k: number): Quote {
+  const facts = billedFacts(document, ticket);
   const copy = impressionsOfCopy(facts, ticket);
   const copies = copy.length === 0 ? 0 : Math.floor(k / copy.length);
   const rest = copy.slice(0, k - copies * copy.length);
@@ -218,7 +226,8 @@ export function quoteFirst(facts: PackedFacts, ticket: Ticket, profile: OwnPrice
 }
 
 /** The `k` cheapest impressions, for when a printer stopped and the order it printed in is not known. */
-export function quoteCheapest(facts: PackedFacts, ticket: Ticket, profile: OwnPrices, k: number): Quote {
+export function quoteCheapest(document: PackedFacts, ticket: Ticket, profile: OwnPrices, k: number): Quote {
+  const facts = billedFacts(document, ticket);
   const copy = impressionsOfCopy(facts, ticket);
   if (k === copy.length * copiesOf(facts, ticket)) return quoteFirst(facts, ticket, profile, k);
   const cheapestFirst = copy.toSorted((a, b) => costOf(a, profile) - costOf(b, profile));

@@ -15,12 +15,14 @@ import {
   tallyOfCopy,
   type Ticket,
 } from "./document.ts";
+import { driverOmissions } from "./driver-file.ts";
 import type { CountingProfile, EvidenceProfile } from "./evidence.ts";
 import { type Finishing, finishings } from "./finishes.ts";
 import { forFormat, type FormatCapabilities } from "./format-support.ts";
 import type { Hours } from "./hours.ts";
 import type { PriceName, PrinterName, QueueName, TerminalName } from "./ids.ts";
 import type { IdentityStrength } from "./job.ts";
+import type { QueueDriver } from "./queue-driver.ts";
 import type { ReleaseMode } from "./user.ts";
 import { mediaSize, paperInstead } from "./paper.ts";
 import { missingOptions, type OptionCapabilities, type OptionFeature, paperInTray } from "./print-options.ts";
@@ -157,6 +159,12 @@ export const displayName = ({ name, title }: Pick<Printer, "name" | "title">): s
 export const countingOf = (printer: Pick<Printer, "evidence" | "countsNothing"> | undefined): CountingProfile | undefined =>
   printer?.countsNothing ? "none" : printer?.evidence;
 
+/** Says whether two names may mean one model: a printer's port, its SNMP agent and IPP each write it their own way. */
+export function isSameModel(first: string, second: string): boolean {
+  const [one = "", other = ""] = [first, second].map((name) => name.toLowerCase().replaceAll(/[^a-z0-9]/g, ""));
+  return one.includes(other) || other.includes(one);
+}
+
 /** Printers at one host are one device with one counter; "" where there is none. */
 export const deviceOf = ({ uri }: Pick<Printer, "uri">): string => (URL.canParse(uri) ? new URL(uri).hostname.toLowerCase() : "");
 
@@ -192,6 +200,10 @@ export interface Queue {
   readonly confidential?: boolean;
   /** Options that its jobs start from. */
   readonly defaults?: QueueDefaults;
+  /** The files of this driver pass to its printers unconverted. */
+  readonly driver?: QueueDriver | false;
+  /** Documents pass byte for byte, also those that cannot be counted. */
+  readonly raw?: boolean;
   readonly version?: number;
 }
 
@@ -300,7 +312,18 @@ const hasOrderOfCopies = (ticket: Ticket, facts: PackedFacts): boolean =>
  * Differences between the pages and what this printer puts out: colour in black, A3 on smaller paper, other sizes on paper that the printer
  * has, its own orientation, scaling or order of copies. None is a reason to refuse, so users read them before they print.
  */
-export const leftOuts = ["color", "a3", "on-a4", "on-letter", "on-a3", "on-other", "orientation", "scaling", "collation"] as const;
+export const leftOuts = [
+  "color",
+  "a3",
+  "on-a4",
+  "on-letter",
+  "on-a3",
+  "on-other",
+  "orientation",
+  "scaling",
+  "collation",
+  ...driverOmissions,
+] as const;
 export type OmittedOption = (typeof leftOuts)[number];
 
 /** Lists what a printer will do otherwise than the ticket asks: colour in black, or other paper. */

@@ -128,6 +128,8 @@ export type RefusalCode =
   | "job-field-needed" // `name` has no value
   | "activity-needed" // the person has several, and chose none
   | "pin-needed" // beside the card, at the printer `name`
+  | "document-unchangeable" // it can be printed only as it came
+  | "locked-print-lost" // a conversion would print it without its PIN
   | "printer-not-cleared" // `name`, for confidential documents
   | "copier-code-missing" // `name` prints under its payers' codes, and this one has none
   | "printer-closed" // at this hour; `opens` is when it can be used again

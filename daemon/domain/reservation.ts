@@ -4,6 +4,7 @@ import type { PackedFacts, Ticket } from "./document.ts";
 import { type AccountId, type BoxId, type JobId, type PrinterName, type ReservationId, reservationId } from "./ids.ts";
 import type { Actor } from "./ledger.ts";
 import type { Money } from "./money.ts";
+import type { OriginalPlan } from "./original.ts";
 import type { OwnPrices, Quote } from "./price.ts";
 import type { QuotaUnit } from "./quota.ts";
 
@@ -33,6 +34,8 @@ export interface Reservation {
   readonly printer: PrinterName;
   readonly ticket: Ticket;
   readonly facts: PackedFacts;
+  /** Present where the printer gets the original. */
+  readonly original?: OriginalPlan;
   /** Pinned when reserved. */
   readonly profile: OwnPrices;
   readonly quote: Quote;

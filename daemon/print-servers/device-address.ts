@@ -17,9 +17,17 @@ export type DeviceAddress = { readonly uri: string } | { readonly why: NoAddress
 
 const cables: readonly string[] = ["usb:", "parallel:", "serial:", "scsi:", "usblp:", "ippusb:"];
 /** Languages that a printer's address can name; see uri-capabilities.ts. */
-const takes: Readonly<Record<string, string>> = { "application/vnd.hp-PCL": "PCL", "application/vnd.hp-PCLXL": "PCLXL" };
+const takes: Readonly<Record<string, string>> = {
+  "application/postscript": "POSTSCRIPT",
+  "application/vnd.hp-PCL": "PCL",
+  "application/vnd.hp-PCLXL": "PCLXL",
+  "application/PCLm": "PCLM",
+  "image/pwg-raster": "PWGRASTER",
+  "image/urf": "URF",
+  none: "RAW",
+};
 
-/** `writes`: format that the queue's driver makes, for printers that do not report what they take. */
+/** `writes`: format that the queue's driver makes, which proves what a printer takes that reports nothing; `none` for a raw queue. */
 export function addressOfDevice(device: string, writes?: string): DeviceAddress {
   const uri = URL.parse(device);
   if (!uri) return { why: "device" };

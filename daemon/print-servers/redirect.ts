@@ -10,20 +10,20 @@ import { type CupsQueue, cupsQueues, isPaused, isPrinting, setDevice, setPaused 
 import { type CupsCall, CupsRefused } from "./cups-socket.ts";
 import { addressOfDevice, type NoAddress, withoutPassword } from "./device-address.ts";
 import type { DriverOutput, DriverTrials } from "./driver-output.ts";
+import { type DriverProblem, judgeDriver, type QueuePassing, type TrialInspection } from "./driver-verdict.ts";
 import type { DriverChanges } from "./driverless.ts";
 import type { RedirectedQueue, RedirectRecord } from "./redirect-record.ts";
 
 /** Reasons why a queue stays as it is; each has its sentence. */
 export type KeepReason =
   | NoAddress
+  | DriverProblem
   /** Only its printer understands what its driver writes, and the pages cannot be counted. */
   | "driver"
   /** The same, and its printer names no language that a box can write instead. */
   | "language"
   /** The queue's driver was being replaced when the command stopped. */
   | "half-way"
-  /** The printer has to say first whether it takes what the driver writes. */
-  | "silent"
   | "name-taken"
   | "busy"
   /** CUPS has not written its device yet. */
@@ -38,7 +38,7 @@ export type KeepReason =
 
 export type RedirectOutcome = Pick<CupsQueue, "name" | "shown"> &
   (
-    | { readonly to: string; readonly counts: "pages" | "estimated"; readonly driverless?: true }
+    | { readonly to: string; readonly counts: "pages" | "estimated"; readonly driverless?: true; readonly passes?: "original" | "raw" }
     | { readonly why: KeepReason }
     /** Reason, in the words of the box or of CUPS. */
     | { readonly refused: string }
@@ -64,7 +64,9 @@ export interface BoxQueues extends BoxRemovals {
     about: { readonly uri: string; readonly title: string; readonly comment: string },
   ): Promise<readonly string[] | undefined>;
   /** Answers its address for this server. */
-  addQueue(name: string, about: { readonly printer: string; readonly title: string }): Promise<string>;
+  addQueue(name: string, about: { readonly printer: string; readonly title: string } & QueuePassing): Promise<string>;
+  /** Inspects what a driver wrote; undefined where its pages cannot be counted. */
+  inspect(file: Uint8Array): Promise<TrialInspection | undefined>;
 }
 
 export interface RedirectDeps {
@@ -92,6 +94,7 @@ interface Plan extends RedirectedQueue {
   readonly queue: string;
   readonly printer: string;
   readonly writes: DriverOutput;
+  readonly passing: QueuePassing;
 }
 
 /** Queues that change at the same time: each waits for its printer's first answer. */
@@ -133,11 +136,20 @@ async function planned(
   queues: readonly CupsQueue[],
   { prefix, driverless }: RedirectOptions,
 ): Promise<readonly (Plan | RedirectOutcome)[]> {
-  const written = await inParallel(queues, ({ name }) => drivers.outputOf(join(directory, "ppd", `${name}.ppd`)));
+  const inspections = new Map<Uint8Array, Promise<TrialInspection | undefined>>();
+  const inspect = (file: Uint8Array): Promise<TrialInspection | undefined> => {
+    const inspection = inspections.get(file) ?? box.inspect(file);
+    inspections.set(file, inspection);
+    return inspection;
+  };
+  const trials = await inParallel(queues, async ({ name }) => {
+    const trial = await drivers.tryOut(join(directory, "ppd", `${name}.ppd`));
+    return { writes: trial.writes, passing: await judgeDriver(trial, inspect).catch(problemOf) };
+  });
   const [takenQueues, takenPrinters] = [new Set(box.queues), new Set(box.printers.map(({ name }) => name))];
   const printerAt = new Map(box.printers.map(({ name, uri }) => [uri, name]));
   return queues.map((from, i) => {
-    const writes = written[i] ?? "unknown";
+    const { writes, passing } = trials[i] ?? { writes: "unknown", passing: {} };
     const about = { name: from.name, shown: from.shown };
     const before = record.queues.get(from.name);
     if (before?.paused) return { ...about, why: "half-way" };
@@ -148,17 +160,25 @@ async function planned(
     const address = addressOfDevice(from.device, writes);
     if ("why" in address) return { ...about, why: address.why };
     if (writes === "unknown" && !driverless) return { ...about, why: "driver" };
+    if ("why" in passing || "refused" in passing) return { ...about, ...passing };
     const queue = before?.queue ?? nameFor(`${prefix}${from.name}`);
     if (before === undefined && takenQueues.has(queue)) return { ...about, why: "name-taken" };
     takenQueues.add(queue);
-    const known = printerAt.get(address.uri);
+    const known = printerAt.get(address.uri) ?? knownWithoutLanguage(box, address.uri, writes);
     const printer = known ?? before?.printer ?? freeName(queue, takenPrinters);
     takenPrinters.add(printer);
     printerAt.set(address.uri, printer);
     const own = known === undefined || before?.ownPrinter ? { ownPrinter: true as const } : {};
-    return { from, device: from.device, uri: address.uri, queue, printer, writes, ...own };
+    return { from, device: from.device, uri: address.uri, queue, printer, writes, passing, ...own };
   });
 }
+
+/** A printer of the box at the same address, which has said itself that it takes what the driver writes. */
+const knownWithoutLanguage = ({ printers }: BoxQueues, uri: string, writes: DriverOutput): string | undefined =>
+  printers.find((printer) => printer.uri === uri.replace(/\?takes=\w+$/, "") && printer.formats?.includes(writes))?.name;
+
+const passesOf = ({ driver, raw }: QueuePassing): { readonly passes?: "original" | "raw" } =>
+  driver ? { passes: "original" } : raw ? { passes: "raw" } : {};
 
 async function redirect(deps: RedirectDeps, box: BoxQueues, plan: Plan, options: RedirectOptions): Promise<RedirectOutcome> {
   const { from, printer, queue, writes } = plan;
@@ -169,7 +189,7 @@ async function redirect(deps: RedirectDeps, box: BoxQueues, plan: Plan, options:
     const formats = plan.ownPrinter
       ? await box.addPrinter(printer, { uri: plan.uri, title, comment: from.location })
       : box.printers.find(({ name }) => name === printer)?.formats;
-    const to = await box.addQueue(queue, { printer, title });
+    const to = await box.addQueue(queue, { printer, title, ...plan.passing });
     const taken = await box.formatsAt(to);
     const why = whyNot({ ...plan, formats, taken });
     const isFree = why === undefined && (options.now || (await isIdle(deps, from.name)));
@@ -184,7 +204,7 @@ async function redirect(deps: RedirectDeps, box: BoxQueues, plan: Plan, options:
       return { ...about, why: "box-unreachable" };
     }
     await setDevice(deps.cups, from.name, to);
-    return { ...about, to, counts: countsOf(writes) };
+    return { ...about, to, counts: countsOf(writes), ...passesOf(plan.passing) };
   } catch (error) {
     // CUPS may have changed the device before it stopped.
     if (!isSent || (!isSilent(error) && writes !== "unknown")) await takeBack(deps, box, from.name);
@@ -226,20 +246,18 @@ function problemOf(error: unknown): { readonly why: "cups-silent" | "box-silent"
   return { refused: error instanceof Error ? error.message : String(error) };
 }
 
-interface RedirectOffer extends Pick<Plan, "writes" | "ownPrinter" | "uri"> {
+interface RedirectOffer extends Pick<Plan, "writes" | "passing" | "uri"> {
   readonly formats: readonly string[] | undefined;
   readonly taken: readonly string[] | undefined;
 }
 
 /** A document that the box refuses is lost to its sender, so this is known before the first one. */
-function whyNot({ writes, formats, taken, ownPrinter, uri }: RedirectOffer): KeepReason | undefined {
+function whyNot({ writes, passing, formats, taken, uri }: RedirectOffer): KeepReason | undefined {
   if (taken === undefined) return "box-unreachable";
-  if (writes === "none") return undefined;
+  // The driver has printed there all along, whatever the printer says of itself.
+  if (passing.raw || passing.driver) return undefined;
   if (writes === "unknown") return takesConverted(uri, formats ?? []) ? undefined : "language";
-  if (!isEstimated(writes)) return taken.some((each) => each.toLowerCase() === writes.toLowerCase()) ? undefined : "driver";
-  if (!ownPrinter) return undefined;
-  if (formats === undefined) return "silent";
-  return formats.some((each) => each.toLowerCase() === writes.toLowerCase()) ? undefined : "driver";
+  return taken.some((each) => each.toLowerCase() === writes.toLowerCase()) ? undefined : "driver";
 }
 
 /** Says whether a printer named a format that a box makes. PDF counts by IPP only: elsewhere it is assumed of printers that name none. */
@@ -315,11 +333,17 @@ export async function returnQueues(
 
 export type DriverOutcome = Pick<CupsQueue, "name"> & { readonly driverless: boolean };
 
-/** Has CUPS make the drivers of queues that print through a box. */
-export async function replaceDrivers(deps: RedirectDeps, queues: readonly CupsQueue[]): Promise<readonly DriverOutcome[]> {
+/** Has CUPS make the drivers of queues that print through a box. `endRawMode` has the box read the documents of a raw one. */
+export async function replaceDrivers(
+  deps: RedirectDeps,
+  queues: readonly CupsQueue[],
+  endRawMode: (queue: string) => Promise<void>,
+): Promise<readonly DriverOutcome[]> {
   return inParallel(queues, async ({ name, shown }) => {
     const before = deps.record.queues.get(name);
     const isHere = before !== undefined && printsAtBox({ shown }, before);
+    const isRaw = isHere && (await deps.drivers.tryOut(join(deps.directory, "ppd", `${name}.ppd`))).writes === "none";
+    if (isRaw && before.queue !== undefined) await endRawMode(before.queue);
     return { name, driverless: isHere && (await deps.driverChanges.replace(name, shown)) };
   });
 }

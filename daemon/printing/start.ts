@@ -24,6 +24,7 @@ import { inRounds } from "./jobs/copy-rounds.ts";
 import { coverSheets } from "./jobs/cover-sheet.ts";
 import { createDelivery, type Delivery } from "./jobs/delivery.ts";
 import { DocumentReplicas } from "./jobs/document-replicas.ts";
+import { deliverOriginals } from "./jobs/original-delivery.ts";
 import { PrinterMonitor, type PrinterMonitorParts } from "./printers/printer-monitor.ts";
 import { type Conversion, createConversion } from "./documents/convert/conversion.ts";
 import { makeFirst } from "./documents/convert/conversion-order.ts";
@@ -297,8 +298,19 @@ function deliveryTo(monitor: PrinterMonitor, spool: Spool, pages: PageCounts, co
 }
 
 /** Printers get what they take. */
-const madeFor = (delivery: Delivery, conversion: Conversion, toPdf: Inspection["toPdf"], { accounting, log }: PrintingParts): Deliver =>
-  deliverAsPdf(makeFirst({ accounting, conversion, toPdf, log: log.child("conversion") }, delivery.deliver), toPdf);
+const madeFor = (
+  delivery: Delivery,
+  conversion: Conversion,
+  toPdf: Inspection["toPdf"],
+  { accounting, log, mac, unseal }: PrintingParts,
+): Deliver =>
+  deliverOriginals({
+    accounting,
+    secrets: { mac, unseal },
+    conversion,
+    send: delivery.deliver,
+    convert: deliverAsPdf(makeFirst({ accounting, conversion, toPdf, log: log.child("conversion") }, delivery.deliver), toPdf),
+  });
 
 const boxesOf = ({ peers, neighbours }: NonNullable<PrintingParts["others"]>): Pick<DocumentsDeps, "peers" | "seen"> => ({
   peers,

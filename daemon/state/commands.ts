@@ -350,6 +350,7 @@ export interface CommandTypes
   "remove-price": [{ price: PriceName; usedBy: readonly PrinterName[] }, { done: true }];
   "set-terminal": [{ terminal: Pick<Terminal, "name" | "printers"> } & SeenVersion, Terminal];
   /** Without a form the profile is removed. */
+  "clear-overrun": [{ job: JobId }, { done: true }];
   "set-reader-profile": [{ profile: string; form?: CardForm }, ReaderProfiles];
   /** Removes a terminal, with the screens that are bound to it, as the caller saw them. */
   "remove-terminal": [{ terminal: TerminalName; screens: readonly string[] }, { done: true }];

@@ -29,6 +29,7 @@ import type {
 } from "../domain/ids.ts";
 import type { IdentityProvider, ProvenSignIn, SecondFactor } from "../domain/identity-provider.ts";
 import type { Erasure } from "../domain/erasure.ts";
+import type { Overrun } from "../domain/overrun.ts";
 import type { ReaderProfiles } from "../domain/reader-profile.ts";
 import type { GrantPlans } from "../domain/grant-plan.ts";
 import type { Job } from "../domain/job.ts";
@@ -181,6 +182,7 @@ export const keys = {
   copier: (name: CopierName) => `/q/copier/${name}` as const,
   /** A code for copiers that a user has, by its hash. It is never given again: copiers keep its counters. */
   copierCode: (index: string) => `/q/copier-code/${index}` as const,
+  overruns: "/q/overruns",
   readerProfiles: "/q/reader-profiles",
   till: (name: TillName) => `/q/till/${name}` as const,
   tillState: (name: TillName) => `/q/till-state/${name}` as const,
@@ -284,6 +286,8 @@ export interface Records {
   "/q/terminal/": Terminal;
   "/q/copier/": Copier;
   "/q/copier-code/": { readonly user: UserId };
+  /** Oldest first. */
+  "/q/overruns": readonly Overrun[];
   "/q/reader-profiles": ReaderProfiles;
   "/q/till/": Till;
   /** Kept when its till is removed: numbers of receipts go on. */

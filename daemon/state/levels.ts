@@ -38,6 +38,9 @@ export const printOptionsFrom = 3;
 /** Rows of jobs tell of paper that a life counter shows and no user pays. */
 export const freePaperFrom = 3;
 
+/** Queues are raw or tied to a driver, and overruns are recorded. */
+export const originalsFrom = 3;
+
 /** A kind without its level does not compile. */
 const levels: { readonly [N in CommandName]: number } = {
   "init-box": 1,
@@ -169,6 +172,7 @@ const levels: { readonly [N in CommandName]: number } = {
   "remove-printer": 1,
   "set-queue": 1,
   "remove-queue": 1,
+  "clear-overrun": 3,
   "set-price": 1,
   "remove-price": 1,
   "set-terminal": 1,

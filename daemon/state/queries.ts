@@ -2,6 +2,7 @@
 import type { CloudAccess, CloudKind } from "../domain/cloud.ts";
 import type { AlertDevice, OpenAlert } from "../domain/alert.ts";
 import type { Incident, MailOrder } from "../domain/mail-order.ts";
+import type { Overrun } from "../domain/overrun.ts";
 import type { PushAddress } from "../domain/push-address.ts";
 import type { ReportMail } from "../domain/report-mail.ts";
 import type { ApiKey } from "../domain/api-key.ts";
@@ -269,6 +270,7 @@ export interface Questions {
   ];
   /** `copier`: the name of the scanner. */
   "scan-price": [{ copier: CopierName; user: UserId; pages: number }, Money];
+  overruns: [object, readonly Overrun[]];
   "reader-profiles": [object, ReaderProfiles];
   "payment-contracts": [object, readonly PaymentContract[]];
   "payment-contract": [{ contract: ContractName }, PaymentContract | undefined];

@@ -321,6 +321,7 @@ type PrintingQuery = Query<
   | "prices"
   | "terminal"
   | "terminals"
+  | "overruns"
   | "reader-profiles"
   | "scanning"
   | "screen"
@@ -362,6 +363,8 @@ function printingQuestion(query: PrintingQuery, state: StateReader): Answer<Prin
       return state.get(keys.terminal(query.terminal));
     case "terminals":
       return [...state.scan("/q/terminal/")];
+    case "overruns":
+      return state.get(keys.overruns) ?? [];
     case "reader-profiles":
       return state.get(keys.readerProfiles) ?? {};
     case "scanning":

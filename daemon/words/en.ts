@@ -16,6 +16,7 @@ import { cardSales } from "./en/card-sales.ts";
 import { coins } from "./en/coins.ts";
 import { discovery } from "./en/discovery.ts";
 import { documents } from "./en/documents.ts";
+import { drivers } from "./en/drivers.ts";
 import { events } from "./en/events.ts";
 import { help } from "./en/help.ts";
 import { find } from "./en/find.ts";
@@ -80,6 +81,7 @@ export const en = {
   ...cardSales,
   ...discovery,
   ...documents,
+  ...drivers,
   ...events,
   ...help,
   ...find,

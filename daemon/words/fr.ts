@@ -17,6 +17,7 @@ import { cardSales } from "./fr/card-sales.ts";
 import { coins } from "./fr/coins.ts";
 import { discovery } from "./fr/discovery.ts";
 import { documents } from "./fr/documents.ts";
+import { drivers } from "./fr/drivers.ts";
 import { events } from "./fr/events.ts";
 import { help } from "./fr/help.ts";
 import { find } from "./fr/find.ts";
@@ -82,6 +83,7 @@ export const fr: Translation<Words> = {
   ...cardSales,
   ...discovery,
   ...documents,
+  ...drivers,
   ...events,
   ...help,
   ...find,

@@ -1,4 +1,5 @@
 // Sentence of a message to a user. PURE.
+import { driverOptions } from "../domain/driver-file.ts";
 import type { Message } from "../domain/message.ts";
 import { money } from "../domain/money.ts";
 import { type RefusalCode, refuse } from "../domain/refusal.ts";
@@ -22,8 +23,8 @@ export function messageSentence(language: Language, message: Message, currency: 
         return say(language, order === "quoted" ? "message.order.quoted" : "message.order.printed", { title, amount: amount ?? "" });
       }
       if (message.printer !== undefined)
-        return say(language, "message.printed-at", { title, printer: message.printer, n, amount: amount ?? "" });
-      return say(language, "message.printed", { title, n, amount: amount ?? "" });
+        return say(language, "message.printed-at", { title, printer: message.printer, n, amount: amount ?? "" }) + lossOf(language, facts);
+      return say(language, "message.printed", { title, n, amount: amount ?? "" }) + lossOf(language, facts);
     case "refunded":
       if (facts["decision"] !== undefined) {
         const key = facts["decision"] === "given" ? "message.refund-given" : "message.refund-refused";
@@ -57,4 +58,11 @@ export function messageSentence(language: Language, message: Message, currency: 
         sentence: sentence(language, refuse(problem as RefusalCode, message.facts), currency),
       });
   }
+}
+
+/** A second sentence that names the driver's options which a conversion lost; empty where it lost none. */
+function lossOf(language: Language, { lost }: NonNullable<Message["facts"]>): string {
+  const names = driverOptions.filter((option) => String(lost).split(" ").includes(option));
+  const options = new Intl.ListFormat(language).format(names.map((option) => say(language, `driver.option.${option}`)));
+  return names.length === 0 ? "" : ` ${say(language, "message.converted", { options })}`;
 }

@@ -230,6 +230,8 @@ export const refusals: Readonly<Record<RefusalCode, RefusalEntry>> = {
   }),
   "activity-needed": entry("activity-needed", "client-error-account-info-needed", 409, { reason: "account-info-needed" }),
   "pin-needed": entry("pin-needed", "client-error-not-authorized", 403, { more: { named: ["name"] } }),
+  "document-unchangeable": entry("document-unchangeable", "client-error-not-possible", 409),
+  "locked-print-lost": entry("locked-print-lost", "client-error-not-possible", 409),
   "printer-not-cleared": entry("printer-not-cleared", "client-error-not-authorized", 403, { more: { named: ["name"] } }),
   "copier-code-missing": entry("copier-code-missing", "client-error-not-authorized", 403, { more: { named: ["name"] } }),
   "printer-closed": entry("printer-closed", "client-error-not-possible", 409, { more: { opens: ["name", "opens"] } }),

@@ -315,6 +315,7 @@ export function fakeBox(clock: Clock = systemClock): FakeBox {
     },
     deletions: new Deletions(clock),
     pictures: { has: () => false, read: async () => undefined },
+    inspect: async () => refuse("document-unreadable"),
     present: new SignedInPeople(clock),
     setup: {
       isOpen: () => accounting.ask({ name: "claimed" }) === undefined,

@@ -1,5 +1,5 @@
 // A fake printer at the end of a raw TCP connection: real PJL, one connection at a time as most have it, a paper log that tells the truth,
-// and faults on command.
+// and faults on command. Each JOB and EOJ resets its page numbers (HP, PJL Technical Reference Manual, "USTATUS"); a locked print stays in it.
 import { type AddressInfo, createServer, type Server, type Socket } from "node:net";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { countPages } from "./printer-answers.ts";
@@ -71,8 +71,11 @@ interface Settings {
   copies: number;
   duplex: boolean;
   gray: boolean;
+  /** Sides that are out. */
+  out: number;
+  isLocked?: true;
 }
-const usual = (): Settings => ({ name: "", copies: 1, duplex: false, gray: false });
+const usual = (): Settings => ({ name: "", copies: 1, duplex: false, gray: false, out: 0 });
 
 class Hall implements PjlPrinter {
   readonly #options: PjlPrinterOptions;
@@ -142,7 +145,7 @@ class Hall implements PjlPrinter {
     if (part.kind === "side") this.#print(1, part.page);
     else if (part.kind === "document") {
       this.documents.push(part.bytes);
-      if (this.#options.pageBytes === undefined) this.#print(this.#options.pages ?? countPages(part.bytes), 1);
+      if (this.#options.pageBytes === undefined && !this.#settings.isLocked) this.#print(this.#options.pages ?? countPages(part.bytes), 1);
     } else this.#obey(part.command);
   }
 
@@ -165,7 +168,7 @@ class Hall implements PjlPrinter {
     this.paper.push({ job: job.name, copy, page, duplex: job.duplex, gray: job.gray });
     this.counter += 1;
     this.#waiting -= 1;
-    this.#tell("PAGE", String(this.paper.filter(({ job: name }) => name === job.name).length));
+    this.#tell("PAGE", String(++job.out));
   }
 
   #obey(command: string): void {
@@ -181,6 +184,7 @@ class Hall implements PjlPrinter {
       this.#settings = { ...usual(), name: nameIn(rest) };
       this.#tell("JOB", `START\r\nNAME="${nameIn(rest)}"`);
     } else if (word === "SET") this.#set(rest);
+    else if (word === "SECUREJOB") this.#settings.isLocked = true;
     else if (word === "EOJ") {
       const job = this.#settings;
       this.#settings = usual();
@@ -197,7 +201,7 @@ class Hall implements PjlPrinter {
 
   #pages(job: Settings): string {
     const { counts = "total" } = this.#options;
-    const out = this.paper.filter(({ job: name }) => name === job.name).length;
+    const { out } = job;
     return counts === "none" ? "" : `\r\nPAGES=${counts === "zero" ? 0 : counts === "copy" ? out / job.copies : out}`;
   }
 

@@ -31,6 +31,7 @@ export const debianPackages = {
   "mkfs.xfs": "xfsprogs", // a file system whose power can be cut
   "named-checkzone": "bind9-utils", // a name server's opinion of our records
   openssl: "openssl", // certificates that are not made by us
+  "openprinting-ppds": "openprinting-ppds", // the makers' own drivers
   pdftoppm: "poppler-utils", // the large-document engine
   pebble: "pebble", // an ACME server
   "pebble-challtestsrv": "pebble", // the DNS it asks
@@ -54,9 +55,9 @@ export const debianPackages = {
 
 export type Tool = keyof typeof debianPackages;
 
-/** Path of the program, if it is here. /usr/sbin is searched as well: not every PATH has it. */
+/** Path of the program, if it is here. /usr/sbin and the drivers of CUPS are searched as well. */
 export function toolPath(name: string): string | undefined {
-  const directories = [...(process.env["PATH"] ?? "").split(delimiter), "/usr/sbin", "/sbin"];
+  const directories = [...(process.env["PATH"] ?? "").split(delimiter), "/usr/sbin", "/sbin", "/usr/lib/cups/driver"];
   return directories
     .filter((directory) => directory.startsWith("/"))
     .map((directory) => join(directory, name))

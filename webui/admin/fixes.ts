@@ -23,6 +23,8 @@ const fixes: Readonly<Record<string, (subject: string) => Fix>> = {
   "no-queue": () => ({ at: "/admin/queues?add=1", key: "admin.fix.add-queue" }),
   "no-default-queue": () => ({ at: "/admin/queues", key: "admin.fix.default-queue" }),
   "queue-without-printer": (queue) => ({ at: `/admin/queues?open=${encodeURIComponent(queue)}`, key: "admin.fix.queue" }),
+  overrun: () => ({ at: "/admin/queues", key: "admin.fix.overrun" }),
+  "overrun-unowned": () => ({ at: "/admin/queues", key: "admin.fix.overrun" }),
   "printer-without-queue": () => ({ at: "/admin/queues", key: "admin.fix.choose-queue" }),
   "printer-certificate": (printer) => ({ at: printerAt(printer), key: "admin.fix.certificate" }),
   "printer-never-asked": (printer) => ({ at: printerAt(printer), key: "admin.fix.ask" }),

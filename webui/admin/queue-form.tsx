@@ -1,6 +1,7 @@
 // Form for a queue: when jobs print, where, and how sure the box must be of their senders.
 import { Button, Group, Radio, Select, Stack, Switch } from "@mantine/core";
 import { type ReactNode, useState } from "react";
+import type { QueueDriverView } from "../../daemon/api/contract/drivers.ts";
 import type { QueueView } from "../../daemon/api/contract/printing.ts";
 import { useAct } from "../shared/act.ts";
 import { ask } from "../shared/api.ts";
@@ -12,6 +13,7 @@ import { Advanced } from "./advanced.tsx";
 import { TitledNameInput, TitleInput, titleOf } from "./name-input.tsx";
 import { PrintersSelect } from "./printers-select.tsx";
 import { describeDefaults, QueueDefaults } from "./queue-defaults.tsx";
+import { DriverFiles, driverChoiceOf, driverFieldsOf } from "./queue-driver.tsx";
 import { Senders } from "./queue-senders.tsx";
 import { Remove } from "./remove.tsx";
 
@@ -29,7 +31,9 @@ interface Props {
 /** Saves a queue on the box. */
 export const putQueue = (
   queue: Pick<QueueView, "name" | "mode" | "printers" | "least" | "default"> &
-    Partial<Pick<QueueView, "title" | "trustedComputers" | "release" | "tell" | "version" | "closed" | "paused" | "defaults">>,
+    Partial<Pick<QueueView, "title" | "trustedComputers" | "release" | "tell" | "version" | "closed" | "paused" | "defaults" | "raw">> & {
+      readonly driver?: QueueDriverView | false;
+    },
 ) =>
   ask("PUT /api/v1/queues/{queue}", {
     params: { queue: queue.name },
@@ -46,6 +50,8 @@ export const putQueue = (
         closed: queue.closed,
         paused: queue.paused,
         defaults: queue.defaults,
+        driver: queue.driver,
+        raw: queue.raw,
         version: queue.version,
       }),
     },
@@ -79,10 +85,11 @@ export function QueueForm({ queue, first = false, done, anew }: Props) {
   const [closed, setClosed] = useState(queue?.closed ?? false);
   const [paused, setPaused] = useState(queue?.paused ?? false);
   const [defaults, setDefaults] = useState(queue?.defaults ?? {});
+  const [files, setFiles] = useState(driverChoiceOf(queue));
   const { mutate, error, isPending } = useAct((seen: number) => {
-    const { name } = naming;
-    const people = { title: titleOf(naming), least, trustedComputers };
-    return putQueue({ name, mode, release, printers, ...people, default: isDefault, closed, paused, defaults, version: seen });
+    const people = { name: naming.name, title: titleOf(naming), least, trustedComputers };
+    const printing = { mode, release, printers, defaults, ...driverFieldsOf(files, queue, printers) };
+    return putQueue({ ...people, ...printing, default: isDefault, closed, paused, version: seen });
   }, done);
   const [version] = useState(queue?.version ?? 0);
   return (
@@ -112,6 +119,7 @@ export function QueueForm({ queue, first = false, done, anew }: Props) {
         <QueueDefaults printers={printers} defaults={defaults} onChange={setDefaults} />
         <Advanced>
           <Default checked={isDefault} change={setDefault} isAlready={queue?.default ?? false} />
+          <DriverFiles value={files} change={setFiles} printers={printers} />
         </Advanced>
         {queue && <Standing closed={closed} setClosed={setClosed} paused={paused} setPaused={setPaused} />}
         <ToldOrConflict

@@ -15,6 +15,7 @@ import { Aside, type AsideControls, useBeside } from "./aside.tsx";
 import { queuesAsked } from "./asking.ts";
 import { Anew } from "./conflict.tsx";
 import { PageHead } from "./page-head.tsx";
+import { Overruns } from "./queue-driver.tsx";
 import { QueueForm } from "./queue-form.tsx";
 import { QueueMode } from "./queue-mode.tsx";
 import { sendersOf } from "./queue-senders.tsx";
@@ -41,6 +42,7 @@ export function Queues() {
           </Button>
         </Group>
       </PageHead>
+      <Overruns />
       <DataTable
         name={say("admin.page.queues")}
         columns={columns}

@@ -2,6 +2,7 @@
 import { aboutRoutes } from "./about.ts";
 import { apiKeyRoutes } from "./api-keys.ts";
 import { approvalRoutes } from "./approvals.ts";
+import { driverRoutes } from "./drivers.ts";
 import { schoolYearRoutes } from "./school-year.ts";
 import { webhookRoutes } from "./webhooks.ts";
 import { restoreRoutes } from "./restore.ts";
@@ -99,6 +100,7 @@ export const contract = {
   ...printerRoutes,
   ...discoveryRoutes,
   ...printServerRoutes,
+  ...driverRoutes,
   ...printOfferRoutes,
   ...networkRoutes,
   ...queueRoutes,

@@ -2,6 +2,7 @@
 import { z } from "zod";
 import { codeMakes } from "../../domain/accounting-code.ts";
 import { paperStates } from "../../domain/paper-level.ts";
+import { queueDriver, queueDriverIn } from "./drivers.ts";
 import { hours } from "./limits.ts";
 import { isOneSite } from "./networks.ts";
 import { finishPrices, loadedTray, optionName, paperTypePrices, queueDefaults } from "./print-options.ts";
@@ -205,6 +206,8 @@ export const queueView = z
     tell: z.enum(["auto", "held", "completed"]),
     closed: z.boolean().meta({ description: "takes nothing until it is opened again" }),
     paused: z.boolean().meta({ description: "nothing of it, or nothing that came lately, is printed until it goes on" }),
+    driver: queueDriver.exactOptional(),
+    raw: z.boolean().exactOptional(),
     default: z.boolean(),
     defaults: queueDefaults.meta({ description: "options that its jobs start from" }),
     uri: z.string(),
@@ -243,6 +246,8 @@ export const queueRoutes = routes({
       closed: z.boolean().exactOptional(),
       paused: z.boolean().exactOptional(),
       defaults: queueDefaults.exactOptional().meta({ description: "all options that its jobs start from; empty: none" }),
+      driver: queueDriverIn.exactOptional().describe("the files of this driver pass to its printers unconverted; false: all are converted"),
+      raw: z.boolean().exactOptional().describe("documents pass byte for byte, also those that cannot be counted"),
       makeDefault: z.boolean().default(false),
       version: version.exactOptional(),
     }),

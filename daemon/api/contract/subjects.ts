@@ -61,6 +61,7 @@ const subjectOfNoun: Readonly<Record<Noun, Subject>> = {
   printers: "printers",
   discovery: "printers",
   "print-servers": "queues",
+  overruns: "queues",
   "print-logs": "queues",
   "print-offers": "queues",
   queues: "queues",

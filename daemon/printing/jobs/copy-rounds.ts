@@ -35,8 +35,9 @@ export function inRounds(device: PrinterDevice, printer: () => Printer | undefin
     print(order, following) {
       const record = printer();
       const capabilities = trustedCapabilities(record);
-      if (capabilities === undefined || order.inOneJob) return device.print(order, following);
-      const maxCopies = maxCopiesOf(capabilities, order.format);
+      // An original is not told its copies: it is sent as often.
+      const maxCopies = order.original ? 1 : capabilities && maxCopiesOf(capabilities, order.format);
+      if (maxCopies === undefined || order.inOneJob) return device.print(order, following);
       const perCopy = record?.evidence?.perCopy === true;
       // To the printer, copies that the box wrote into the document are one: its count must not be multiplied by them.
       const isCountWhole = perCopy && order.repeated === true;

@@ -1,8 +1,7 @@
 // Carries one release from the reservation to the settlement. The order is the promise: the reservation is committed before a sheet moves,
 // the delivery record is on disk before the first byte, and the same reservation id settles it whatever happens between.
 import type { Accounting } from "../../accounting.ts";
-import { defined } from "../../domain/defined.ts";
-import { copiesOf, type DocumentFormat, sidesOf, type Ticket } from "../../domain/document.ts";
+import type { DocumentFormat, Ticket } from "../../domain/document.ts";
 import { type Evidence, stoppedBy, stoppedByPerson } from "../../domain/evidence.ts";
 import type { BoxId, CommandId, JobId, PrinterName } from "../../domain/ids.ts";
 import { isHeld, type Job, type JobDocument } from "../../domain/job.ts";
@@ -10,7 +9,7 @@ import type { Actor } from "../../domain/ledger.ts";
 import type { Money } from "../../domain/money.ts";
 import { isRefusal, type Refusal, type RefusalCode, refuse } from "../../domain/refusal.ts";
 import type { Reservation, ReservationAnswer } from "../../domain/reservation.ts";
-import { largeSidesOf } from "../../domain/settlement.ts";
+import { expectedPagesOf } from "../../domain/settlement.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { readNoting } from "../documents/document-stream.ts";
 import { DocumentOrder } from "./document-order.ts";
@@ -267,7 +266,7 @@ export class Releases {
   }
 
   #orderFor(job: Job, reservation: Reservation, document: () => AsyncIterable<Uint8Array>): Parameters<Deliver>[0] {
-    const { facts, ticket, quote } = reservation;
+    const { ticket } = reservation;
     const { user, named } = job.sender;
     const owner = user && this.#deps.accounting.ask({ name: "user", id: user });
     return {
@@ -278,12 +277,7 @@ export class Releases {
       ticket,
       bytes: job.document?.bytes ?? 0,
       document,
-      expected: {
-        impressions: quote.impressions,
-        copies: copiesOf(facts, ticket),
-        duplex: sidesOf(facts, ticket) !== "one-sided",
-        ...defined({ large: largeSidesOf(quote.lines) || undefined }),
-      },
+      expected: expectedPagesOf(reservation),
     };
   }
 

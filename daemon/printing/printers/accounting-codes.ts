@@ -35,7 +35,7 @@ export function refuseWithoutCode(deps: AccountingCodeDeps, job: Job, name: Prin
 }
 
 /** The code for one print; undefined: its printer asks for none. Throws Fault printer-failed where the code cannot be read. */
-function codeFor(deps: AccountingCodeDeps, name: PrinterName, reference: ReservationId): AccountingCode | undefined {
+export function codeFor(deps: AccountingCodeDeps, name: PrinterName, reference: ReservationId): AccountingCode | undefined {
   const { accounting, secrets } = deps;
   const setting = accounting.ask({ name: "printer", printer: name })?.accounting;
   if (!setting) return undefined;
@@ -61,6 +61,8 @@ export function withAccountingCodes(deps: AccountingCodeDeps, device: PrinterDev
       return printer()?.accounting?.make === "kyocera" ? preferPostScript(capabilities) : capabilities;
     },
     async print(order, watcher) {
+      // An original has been given its code already, unless it brought its own.
+      if (order.original) return device.print(order, watcher);
       const accountingCode = codeFor(deps, name, order.reference);
       if (!accountingCode) return device.print(order, watcher);
       const line = postScriptCodeLine(accountingCode);

@@ -154,6 +154,7 @@ export const needs: { readonly [N in CommandName]: Need } = {
   // A box sees what its copiers count, as it sees what its printers print.
   "book-copies": "nothing",
   "report-copier": "nothing",
+  "clear-overrun": "administrator",
   "set-reader-profile": "administrator",
   "add-screen": "administrator",
   "remove-screen": "administrator",

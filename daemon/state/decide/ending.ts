@@ -1,5 +1,6 @@
 // Ends a job: its record leaves the state, and one row of the ledger stays for ever.
 import { defined } from "../../domain/defined.ts";
+import type { DriverOption } from "../../domain/driver-file.ts";
 import { type CommandId, type JobId, type ReservationId, rowId } from "../../domain/ids.ts";
 import { copiesOf, impressionsInCopy, type SizeClass } from "../../domain/document.ts";
 import { type Job, unexplained } from "../../domain/job.ts";
@@ -22,6 +23,8 @@ export interface Ending {
   readonly lines?: readonly PriceLine[];
   /** Savings of what came out. */
   readonly savings?: Savings;
+  /** Options of its driver that the print did not have. */
+  readonly lost?: readonly DriverOption[];
   readonly job: Job;
   readonly ended: JobRow["ended"];
   readonly by: Actor;
@@ -80,8 +83,7 @@ export function endJob(view: View, ending: Ending): void {
   if (owner) forgetWait(view, owner.id, job.id);
   if (job.order !== undefined && !printed) endOrderOf(view, job);
   // The print room tells of its orders.
-  if (owner && job.order === undefined && !ending.isSilent)
-    tellEnd(view, owner, { job, ended, by, ...defined({ reason }), ...(printed ? { printed } : {}) });
+  if (owner && job.order === undefined && !ending.isSilent) tellEnd(view, owner, ending);
 }
 
 function reportOf(view: View, owner: User | undefined, ending: Ending): JobReport {
@@ -117,7 +119,7 @@ function notReleased(view: View, owner: User | undefined, { queue, document, tic
 }
 
 /** Notifies the owner: what came out and its price, that the job expired, or that an administrator deleted it. Own deletions are no news. */
-function tellEnd(view: View, owner: User, { job, ended, by, reason, printed }: Ending): void {
+function tellEnd(view: View, owner: User, { job, ended, by, reason, printed, lost }: Ending): void {
   const { id, title } = job;
   if (printed && printed.impressions > 0) {
     const { impressions, charged: amount, refunded } = printed;
@@ -126,8 +128,10 @@ function tellEnd(view: View, owner: User, { job, ended, by, reason, printed }: E
     // At a pool the box chose the printer: without this message its owner would have to search.
     const queue = view.get(keys.queue(job.queue));
     const wasChosen = by.kind === "box" && queue !== undefined && isPool(queue);
-    const notify = wasChosen ? tellSurely : tell;
-    if (refunded === undefined) notify(view, owner, "printed", { id: `${id} printed`, title, ...at, impressions, amount });
+    // Without a card nobody has read beforehand what the conversion loses.
+    const loss = by.kind === "box" && lost ? { facts: { lost: lost.join(" ") } } : undefined;
+    const notify = wasChosen || loss ? tellSurely : tell;
+    if (refunded === undefined) notify(view, owner, "printed", { id: `${id} printed`, title, ...at, impressions, amount, ...loss });
     else notify(view, owner, "refunded", { id: `${id} refunded`, title, ...(wasChosen ? at : {}), impressions, amount, refunded });
   } else if (ended === "canceled" && reason === "retention") {
     const sheets = notReleased(view, owner, job)?.["not-released"]?.sheets;

@@ -55,6 +55,7 @@ import { chooseNotice, confirmMessage, setNotices, tellRefusal } from "./message
 import { removeUser } from "./leavers.ts";
 import { bookGrants, setGrantPlan } from "./grant-plans.ts";
 import { adjust, grantCredit, takeBackGrant, topUp } from "./money.ts";
+import { clearOverrun } from "./originals.ts";
 import { beginPayment, changePayment, creditPayment, removePaymentContract, reversePayment, setPaymentContract } from "./payments.ts";
 import {
   removePrice,
@@ -290,6 +291,7 @@ const deciders: { readonly [N in CommandName]: (command: Command<N>, view: View,
   "report-copier": reportCopier,
   "give-copier-codes": giveCopierCodes,
   "book-copies": bookCopies,
+  "clear-overrun": clearOverrun,
   "set-reader-profile": setReaderProfile,
   "accept-job": acceptJob,
   "describe-document": describeDocument,

@@ -3,10 +3,11 @@ import { mayUndo } from "../../domain/actor.ts";
 import { loggedNumber } from "../../domain/box.ts";
 import { defined } from "../../domain/defined.ts";
 import { atLeast, isHeld, isLeaving, isUnowned, type Job, waitingReasons } from "../../domain/job.ts";
-import { asAsked, mostCopies, type Ticket } from "../../domain/document.ts";
+import { mostCopies, type Ticket } from "../../domain/document.ts";
 import { refusesValues, withValues } from "../../domain/job-field.ts";
+import { describeArrival } from "../../domain/original.ts";
 import { displayName } from "../../domain/printing.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
+import { type Refusal, type RefusalCode, refuse } from "../../domain/refusal.ts";
 import { isPresent } from "../../domain/user.ts";
 import type { Command } from "../commands.ts";
 import { hasChoice } from "../../domain/unit.ts";
@@ -42,16 +43,30 @@ export function acceptJob(command: Command<"accept-job">, view: View, _stamp: St
   return command.job;
 }
 
+const uncountable: readonly (RefusalCode | undefined)[] = [
+  "document-damaged",
+  "document-empty",
+  "document-format-not-supported",
+  "document-too-large",
+  "document-unreadable",
+];
+
 /** Records what inspection found in a job's document, and notifies the owner if it cannot be printed. */
 export function describeDocument(command: Command<"describe-document">, view: View): Job | Refusal {
   const job = view.get(keys.job(command.job));
   if (!job) return notFound;
   if (job.reservation !== undefined) return notPossible;
-  const { facts, ...document } = command.document;
-  const asked = facts ? asAsked(job.ticket, document.format, facts) : undefined;
-  const described = held({ ...job, ...(asked ? { ticket: asked.ticket, document: { ...document, facts: asked.facts } } : { document }) });
+  const { facts, problem: found, ...document } = command.document;
+  // A raw or tracked queue passes on a document whose pages are not found, but none that was damaged in the spool since it was counted.
+  const mayPass = facts !== undefined || (job.document?.facts === undefined && uncountable.includes(found));
+  const queue = view.get(keys.queue(job.queue));
+  const asked = mayPass ? describeArrival(job.ticket, { format: document.format, facts }, queue) : undefined;
+  const described = held({
+    ...job,
+    ...(asked ? { ticket: asked.ticket, document: { ...document, facts: asked.facts } } : { document: command.document }),
+  });
   view.put(keys.job(job.id), described);
-  const { problem } = command.document;
+  const problem = asked ? undefined : found;
   const owner = job.sender.user && view.get(keys.user(job.sender.user));
   if (problem && owner) tell(view, owner, "refused", { id: `${job.id} refused`, title: job.title, problem });
   return described;

@@ -102,6 +102,7 @@ const needed: { readonly [N in CommandName]?: Permission | "none" } = {
   "set-copier": "queues.change",
   "remove-copier": "queues.change",
   "give-copier-codes": "cards.change",
+  "clear-overrun": "queues.change",
   "set-reader-profile": "queues.change",
   "count-prints": "prints.count",
   "add-screen": "queues.change",

@@ -2,9 +2,9 @@
 // checks in the same order, which is the precedence of refusals.
 import { defined } from "../../domain/defined.ts";
 import type { Money } from "../../domain/money.ts";
+import type { OriginalPlan } from "../../domain/original.ts";
 import { judgeRight, keepsColor } from "../../domain/right.ts";
-import { type Engine, wayToPrint } from "../../domain/conversion.ts";
-import { trustedCapabilities } from "../../domain/format-support.ts";
+import type { Engine } from "../../domain/conversion.ts";
 import { type DocumentFormat, type PackedFacts, printedAs, type Ticket } from "../../domain/document.ts";
 import type { PrinterName } from "../../domain/ids.ts";
 import { atLeast, type Job } from "../../domain/job.ts";
@@ -22,12 +22,15 @@ import { keys } from "../keys.ts";
 import type { View } from "../view.ts";
 import { mayReleaseAsUser } from "./delegations.ts";
 import { ticketProblem } from "./jobs.ts";
+import { mayRuleChange, unchangeable, wayInQuote, waysOf } from "./originals.ts";
 import { applyRules, refusesPrint, ruledQuote } from "./rules.ts";
 
 export interface PricedJob {
   /** Ticket as it can be printed there: a printer without colour prints, and charges, black. */
   readonly ticket: Ticket;
   readonly facts: PackedFacts;
+  /** Present where the printer gets the original. */
+  readonly original?: OriginalPlan;
   readonly profile: OwnPrices;
   readonly quote: Quote;
   readonly queue: Queue;
@@ -64,8 +67,8 @@ export function priceRelease(
   const profile = view.get(keys.price(printer.price));
   if (!profile) return refuse("no-such-thing", { kind: "price", name: printer.price });
   const prices = freeFor(view, payer, printer) ?? pricesFor(profile, view.at, payer?.groups);
-  const waysTo = (ticket: Ticket, at: Printer = printer): ReturnType<typeof wayToPrint> =>
-    wayToPrint(ticket, facts, printedAs(format), trustedCapabilities(at), engines);
+  const ways = waysOf(view, { job, format, facts, queue, engines });
+  const waysTo = (ticket: Ticket, at: Printer = printer): ReturnType<typeof ways> => ways(ticket, at);
   const priced = (ticket: Ticket): Quote => {
     const way = waysTo(ticket);
     return quote(facts, "lacks" in way ? ticket : way.ticket, prices);
@@ -77,9 +80,10 @@ export function priceRelease(
     user: payer,
     printer,
     ticket: asked,
-    at: { priced, can: (ticket) => !("lacks" in waysTo(ticket)) },
+    at: { priced, can: (ticket) => mayRuleChange(queue, facts, ticket, waysTo(ticket)) },
   });
   const way = waysTo(ruled.ticket);
+  if (way === unchangeable) return refuse("document-unchangeable");
   if ("lacks" in way)
     return unableTo(view, queue, printer, printedAs(format), way.lacks[0], (other) => !("lacks" in waysTo(ruled.ticket, other)));
   const own = pricesAfter(prices, ruled);
@@ -91,7 +95,8 @@ export function priceRelease(
   if (refused) return refused;
   return {
     ...{ ticket: way.ticket, facts, profile: own, queue },
-    quote: ruled.applied.length === 0 ? total : withRules(total, ruled, asked, priced),
+    quote: { ...(ruled.applied.length === 0 ? total : withRules(total, ruled, asked, priced)), ...wayInQuote(way) },
+    ...defined({ original: way.original }),
     ...(payer ? { payer } : {}),
     ...defined({ activity }),
   };

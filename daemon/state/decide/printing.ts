@@ -6,7 +6,7 @@ import { zero } from "../../domain/money.ts";
 import { isPool } from "../../domain/pool.ts";
 import { comingAfter, type PriceProfile, type Prices, pricesAt } from "../../domain/price.ts";
 import { plainPaper } from "../../domain/print-options.ts";
-import type { Capabilities, Printer, Queue, Terminal } from "../../domain/printing.ts";
+import { type Capabilities, isSameModel, type Printer, type Queue, type Terminal } from "../../domain/printing.ts";
 import { mostProfiles, type ReaderProfiles } from "../../domain/reader-profile.ts";
 import type { Command } from "../commands.ts";
 import { keys } from "../keys.ts";
@@ -14,6 +14,7 @@ import { accountingCodesFrom, levelOf, poolsFrom, printOptionsFrom, profiledFrom
 import type { View } from "../view.ts";
 import { endAlerts } from "./alerts.ts";
 import { checkQueueDefaults } from "./print-options.ts";
+import { checkOriginals, originalsNote, tiedDriver } from "./originals.ts";
 import { audit } from "./users.ts";
 import { isStale, nextVersion } from "./versions.ts";
 import { withoutEmpty } from "./emptied.ts";
@@ -100,14 +101,9 @@ const ownSettings = (changed: OwnSettings, before: OwnSettings = {}): OwnSetting
 const countedBy = ({ evidence, countsNothing }: Pick<Printer, "evidence" | "countsNothing">): Partial<Printer> =>
   evidence ? { evidence } : countsNothing ? { countsNothing } : {};
 
-/** A printer's port, its SNMP agent and IPP each write its model their own way; which of them answers changes from day to day. */
-const modelOf = (able: Capabilities | undefined): string => (able?.makeModel ?? "").toLowerCase().replaceAll(/[^a-z0-9]/g, "");
-
-/** Put in the place of the old one, at its address. */
-function isAnotherModel({ capabilities: before }: Printer, now: Capabilities | undefined): boolean {
-  const [old, its] = [modelOf(before), modelOf(now)];
-  return !old.includes(its) && !its.includes(old);
-}
+/** Says whether another printer was put in the place of the old one, at its address. */
+const isAnotherModel = ({ capabilities: before }: Printer, now: Capabilities | undefined): boolean =>
+  !isSameModel(before?.makeModel ?? "", now?.makeModel ?? "");
 
 /** Records what a printer can do and how it counts. Another model loses the way of counting that was measured before. */
 export function reportPrinter(command: Command<"report-printer">, view: View): PrintingOutcome {
@@ -138,16 +134,17 @@ export function setQueue(command: Command<"set-queue">, view: View): Queue | Ref
   const before = view.get(keys.queue(command.queue.name));
   if (isStale(command, before)) return stale(command, "queue", command.queue.name);
   const version = nextVersion(before);
-  const queue: Queue = { leastStrength: "named", tell: "auto", ...before, ...command.queue, version };
+  const driver = command.queue.driver ? { driver: tiedDriver(view, command.queue.driver) } : {};
+  const queue: Queue = { leastStrength: "named", tell: "auto", ...before, ...command.queue, ...driver, version };
   if (!isName(queue.name)) return badName("queue");
   if (queue.printers.length === 0) return refuse("bad-input", { field: "printers", detail: "too-few", n: 1 });
   if (isPool(queue) && levelOf(view.get(keys.meta)) < poolsFrom) return refuse("upgrade-under-way");
   for (const name of queue.printers) if (!view.get(keys.printer(name))) return unknown("printer", name);
-  const badDefaults = checkQueueDefaults(view, queue, before);
-  if (badDefaults) return badDefaults;
+  const problem = checkQueueDefaults(view, queue, before) ?? checkOriginals(view, queue, command.queue);
+  if (problem) return problem;
   view.put(keys.queue(queue.name), queue);
   if (command.makeDefault || !view.get(keys.defaultQueue)) view.put(keys.defaultQueue, queue.name);
-  changed(view, command, "queue set", queue.name, `${queue.mode} ${queue.printers.join(" ")}`);
+  changed(view, command, "queue set", queue.name, `${queue.mode} ${queue.printers.join(" ")}${originalsNote(queue)}`);
   return queue;
 }
 

@@ -19,6 +19,7 @@ import { epochOf } from "./allowances.ts";
 import { appendRefusal } from "./attempts.ts";
 import { endingOf } from "./ending.ts";
 import { accountNow } from "./grants.ts";
+import { refusesUnlocked } from "./originals.ts";
 import { mayRelease, priceElsewhere, type PricedJob, priceRelease } from "./pricing.ts";
 import { holdQuotas } from "./quotas.ts";
 import type { EarlierRows } from "./repeat.ts";
@@ -37,7 +38,10 @@ export function reserveJob(command: Command<"reserve">, view: View, stamp: Stamp
   if (isRefusal(priced)) return priced;
   if (!mayRelease(view, job, priced.queue, command))
     return refuse(command.by.kind === "box" ? "strength-too-low" : "account-authorization-failed");
-  const unsaid = job.order === undefined ? (needsWord(priced, job) ?? needsField(view, priced, job)) : undefined;
+  const unsaid =
+    job.order === undefined
+      ? (needsWord(priced, job) ?? needsField(view, priced, job) ?? refusesUnlocked(priced.quote, priced.facts, command.by))
+      : undefined;
   if (unsaid) return unsaid;
   const isOwner = command.by.kind !== "user" || (priced.payer?.login ?? command.by.name) === command.by.name;
   if (!isOwner && JSON.stringify(ticket) !== JSON.stringify(job.ticket)) return refuse("account-authorization-failed");
@@ -63,6 +67,7 @@ export function reserveJob(command: Command<"reserve">, view: View, stamp: Stamp
     printer: command.printer,
     ticket: priced.ticket,
     facts: priced.facts,
+    ...defined({ original: priced.original }),
     profile: priced.profile,
     quote: withMove(view, job, command, priced),
     holds,

@@ -3,6 +3,7 @@
 import { assert } from "../../domain/bug.ts";
 import { type Account, capture, left, owing, post } from "../../domain/account.ts";
 import { sidesOf } from "../../domain/document.ts";
+import { defined } from "../../domain/defined.ts";
 import { takenFromGrants } from "../../domain/grant.ts";
 import { type Evidence, stoppedByPerson } from "../../domain/evidence.ts";
 import type { JobRow } from "../../domain/ledger.ts";
@@ -27,6 +28,7 @@ import { accountNow } from "./grants.ts";
 import { tell } from "./messages.ts";
 import { contraLeg, customerLeg, whose } from "./legs.ts";
 import { captureOrder } from "./order-holds.ts";
+import { recordOverrun } from "./originals.ts";
 import { raiseAlarm } from "./suspense.ts";
 
 /** Id of the act that ends a reservation, by which the ledger knows its charge. */
@@ -75,6 +77,7 @@ export function bookSettlement(command: Command, view: View, { reservation, sett
   const ordered = job?.order === undefined ? undefined : chargeOrder(view, job.order, { reservation, settlement });
   const charged = ordered ?? captureHolds(command, view, { reservation, settlement });
   countInQuotas(view, { reservation, settlement });
+  if (settlement.overrun !== undefined) recordOverrun(view, reservation, job?.sender.user, settlement.overrun);
   const held = reservation.holds.reduce((sum, { amount }) => sum + amount, 0);
   const refunded = money(Math.max(0, held - charged));
   view.delete(keys.reservation(reservation.id));
@@ -89,6 +92,7 @@ export function bookSettlement(command: Command, view: View, { reservation, sett
       ended: evidence.final === "completed" ? "completed" : "aborted",
       by: reservation.by,
       lines: settlement.lines,
+      ...defined({ lost: reservation.quote.lost }),
       savings: savingsOfPart(reservation.quote.savings ?? {}, impressions, reservation.quote.impressions),
       ...(stopped && evidence.reasons?.length ? { reason: evidence.reasons.join(", ") } : {}),
       printed: {

@@ -45,7 +45,6 @@ export const printServers = {
   "print-server.why.half-way": "Stopped while its driver was changing. Undo first, then redirect again",
   "print-server.count":
     "Unchanged queues can be counted: unverified, without charges. Get the script for Linux in the console, under Queues, Print servers. Then run:",
-  "print-server.why.silent": "Unchanged: the printer doesn't answer. Try again when it is on",
   "print-server.why.name-taken": "Unchanged: the box has another queue of this name. Add --prefix",
   "print-server.why.busy": "Unchanged: it is printing. Try again, or add --now to start that job over",
   "print-server.why.unsaved": "Unchanged: CUPS is still saving it. Try again in 30 seconds",

@@ -48,7 +48,6 @@ export const printServers: Translation<typeof english> = {
   "print-server.why.half-way": "Interrompue pendant le changement de pilote. Lancez undo, puis redirect",
   "print-server.count":
     "Les files inchangées peuvent être comptées, sans vérification ni débit. Prenez le script pour Linux dans la console, sous Files, Serveurs d'impression. Puis lancez :",
-  "print-server.why.silent": "Inchangée : l'imprimante ne répond pas. Réessayez quand elle est allumée",
   "print-server.why.name-taken": "Inchangée : le boîtier a une autre file de ce nom. Ajoutez --prefix",
   "print-server.why.busy": "Inchangée : elle imprime. Réessayez, ou ajoutez --now pour recommencer cette impression",
   "print-server.why.unsaved": "Inchangée : CUPS l'enregistre encore. Réessayez dans 30 secondes",

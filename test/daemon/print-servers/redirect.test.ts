@@ -37,6 +37,7 @@ function boxFor(requests: number, queues: readonly string[] = []): BoxQueues {
     queues,
     addPrinter: () => answer().then(() => ["application/pdf"]),
     addQueue: (name) => answer().then(() => `ipp://box.example/ipp/print/${name}`),
+    inspect: () => assert.fail("no driver has written anything"),
     formatsAt: async () => ["application/pdf"],
     removeQueue: answer,
     removePrinter: answer,
@@ -55,7 +56,7 @@ test("a box that stops half-way: the others stay as they are, the next run goes 
   const deps = async (): Promise<RedirectDeps> => ({
     ...{ cups: call, directory, clock: systemClock, record: await RedirectRecord.open(directory) },
     driverChanges: { replace: async () => false, restore: async () => undefined },
-    drivers: { outputOf: async () => "none", close: async () => undefined },
+    drivers: { tryOut: async () => ({ writes: "none" }), close: async () => undefined },
   });
   const redirected = async (box: BoxQueues) => {
     const now = await deps();
@@ -92,7 +93,7 @@ test("stopped while a driver is replaced, the queue keeps its jobs back until it
       if (operation === operations.resumePrinter) steps.push(`resume at ${devices.get("a")}`);
       return call(operation, ...rest);
     },
-    drivers: { outputOf: async () => "unknown", close: async () => undefined },
+    drivers: { tryOut: async () => ({ writes: "unknown" }), close: async () => undefined },
     driverChanges: {
       replace: async (name, to) => {
         devices.set(name, to);

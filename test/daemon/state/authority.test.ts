@@ -202,6 +202,7 @@ const samples: { readonly [N in CommandName]: readonly [AllowedBy, CommandTypes[
   "set-price": ["an administrator", { profile: { name: "default" as never, mono: money(1), sizes: {} } }],
   "remove-price": ["an administrator", { price: "default" as never, usedBy: [] }],
   "set-terminal": ["the box", { terminal: { name: "t" as TerminalName, printers: [hall] } }],
+  "clear-overrun": ["an administrator", { job: "j1" as JobId }],
   "set-reader-profile": ["an administrator", { profile: "office", form: {} }],
   "remove-terminal": ["an administrator", { terminal: "t" as TerminalName, screens: [] }],
   "add-screen": ["an administrator", { terminal: "t" as TerminalName, hash: "s" }],

@@ -329,6 +329,7 @@ const asked: { readonly [N in CommandName]: (world: World, n: number) => Omit<Co
   "set-price": (_, n) => ({ by, profile: { name: n % 2 ? price : ("default" as PriceName), mono: money(n), color: money(n), sizes: {} } }),
   "remove-price": () => ({ by, price, usedBy: [hall] }),
   "set-terminal": (_, n) => ({ by, terminal: { name: terminal, printers: n % 2 ? [hall] : [] } }),
+  "clear-overrun": () => ({ by, job: j1 }),
   "set-reader-profile": (_, n) => ({ by, profile: "office", form: { digits: n } }),
   "set-copier": (_, n) => ({ by, copier: { name: copier, address: "192.0.2.30", title: `${n}` } }),
   "remove-copier": () => ({ by, copier }),
@@ -411,6 +412,7 @@ test("fields that a newer box wrote survive every command of an older one", () =
       world.must({ name: "set-till", by, till: desk });
       for (const kind of ["open-till", "top-up"] as const) world.must({ name: kind, ...asked[kind](world, 2_000) } as Command);
       spendLater(world);
+      world.apply(new Map([["/q/overruns", [{ job: j1, printer: hall, counted: 9, reserved: 2, at: world.now }]]]));
       for (const { kind, n } of commands) {
         for (const [key, { value }] of world.records) if (hasFields(key, value)) value["later"] = key;
         const command = { name: kind, ...asked[kind](world, n) } as Command;

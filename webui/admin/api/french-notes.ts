@@ -1,6 +1,16 @@
 // French notes on fields of the API: the contract has them in English. A missing one fails its test.
 
 export const frenchNotes: Readonly<Record<string, string>> = {
+  "format of the files that it writes": "format des fichiers qu'il écrit",
+  "colours of its printers; absent: as they report": "couleurs de ses imprimantes ; absent : selon ce qu'elles annoncent",
+  "printers that get its files unconverted": "imprimantes qui reçoivent ses fichiers sans conversion",
+  "absent: all printers of the queue": "absent : toutes les imprimantes de la file",
+  "kinds of commands that would not reach the printer": "sortes de commandes qui n'atteindraient pas l'imprimante",
+  "a queue that is tied to the driver would pass it on unconverted": "une file liée au pilote le transmettrait sans conversion",
+  "the files of this driver pass to its printers unconverted; false: all are converted":
+    "les fichiers de ce pilote passent sans conversion à ses imprimantes ; false : tous sont convertis",
+  "documents pass byte for byte, also those that cannot be counted":
+    "les documents passent octet pour octet, même ceux qui ne se comptent pas",
   "HTTP status of the receiver; absent: no answer": "statut HTTP du destinataire ; absent : pas de réponse",
   "The receiver takes nothing now; all later events wait": "le destinataire ne prend rien ; les événements suivants attendent",
   "Jobs print only with a value": "sans valeur, rien ne s'imprime",

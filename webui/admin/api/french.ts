@@ -59,6 +59,11 @@ export const frenchSummaries: Readonly<Record<RouteName, string>> = {
   "GET /api/v1/me/orders": "Mes commandes, les plus récentes d'abord, et ce que propose la reprographie",
   "POST /api/v1/me/orders": "Faire imprimer un de mes documents en attente par la reprographie, qui répond par un prix",
   "PUT /api/v1/me/orders/{order}": "Accepter le prix affiché, qui est mis de côté, ou sans prix annuler la commande",
+  "POST /api/v1/print-servers/driver-trials":
+    "Examiner un fichier écrit par un pilote, comme le ferait une file. N'imprime et ne garde rien",
+  "GET /api/v1/overruns":
+    "Originaux dont une imprimante a compté plus de pages qu'il n'en était réservé. Les fichiers de ces personnes sont convertis",
+  "DELETE /api/v1/overruns/{job}": "Classer un dépassement : les fichiers de cette personne passent de nouveau sans conversion",
   "POST /api/v1/print-servers/windows/preview":
     "Lire les files d'un serveur d'impression Windows dans ce que disent Get-Printer et Get-PrinterPort (CSV ou JSON). Ne change rien",
   "POST /api/v1/print-servers/windows/scripts":

@@ -1,5 +1,6 @@
 // Decides the format of a document: the one its client declared, or the one its first bytes show.
 import type { DocumentFormat } from "../../../domain/document.ts";
+import { formatAsOriginal } from "../../../domain/original.ts";
 import { isRefusal, type Refusal, type RefusalCode, refuse } from "../../../domain/refusal.ts";
 import { type Answer, refused, unsupportedOf } from "../answer.ts";
 import { textOf } from "../../protocol/build.ts";
@@ -26,6 +27,8 @@ export function declaredOf(call: Call, offer: QueueOffer): DeclaredFormat | Answ
     return unsupportedOf(statuses.compressionNotSupported, operation, "compression", "Documents come as they are, or as gzip or deflate.");
   }
   const wanted = formatOf(textOf(operation, "document-format")) ?? "application/octet-stream";
+  // Print servers name the files of drivers in many ways; the bytes decide.
+  if (offer.queue.raw || (offer.queue.driver && /postscript|pcl|cups-/.test(wanted))) return { compression, format: undefined };
   const format = offer.formats.find((each) => each.toLowerCase() === wanted);
   if (format === undefined) return refuse(printedElsewhere[wanted] ?? unknownFormat.refused);
   return { compression, format: format === "application/octet-stream" ? undefined : heldAs(format) };
@@ -58,8 +61,10 @@ export async function arriving(
 ): Promise<IncomingDocument | Refusal> {
   const { format, ...found } = await recognize(unpack(call.document, declared.compression, context.unpack), declared);
   if (found.isEmpty) return { ...found, format: declared.format ?? "application/octet-stream" };
+  const original = formatAsOriginal(offer.queue, format);
+  if (original) return { ...found, format: original };
   // Print servers send what their drivers write without naming it.
-  const taken = declared.format === undefined ? [...offer.formats, ...offer.oldFormats] : offer.formats;
+  const taken = declared.format !== format ? [...offer.formats, ...offer.oldFormats] : offer.formats;
   if (!isRefusal(format) && taken.includes(format)) return { ...found, format };
   found.close();
   return isRefusal(format) ? format : unknownFormat;

@@ -36,6 +36,8 @@ export interface Conversion {
   make(making: ConversionOrder, original: Original, signal: AbortSignal): Promise<ConvertedDocument>;
   /** A document in a printer's own language that asks for what was ordered. Throws what the document's stream throws, and Fault disk-full. */
   order(format: DocumentFormat, original: Original, order: PclOrder): Promise<ConvertedDocument>;
+  /** Writes a document out as it is, which gives its length. Throws as `order` does. */
+  keep(document: AsyncIterable<Uint8Array>): Promise<ConvertedDocument>;
   close(): Promise<void>;
 }
 
@@ -125,6 +127,7 @@ export function createConversion(parts: ConversionParts): Conversion {
   };
 
   return {
+    keep,
     order(format, { document }, order) {
       const bare = withoutCommands(document());
       return keep(format === "application/vnd.hp-PCLXL" ? orderPclXl(bare, order) : orderPcl5(bare, order));

@@ -1,7 +1,8 @@
 // Takes a driver's file apart for the inspection: hands on its documents for counting, and adds what its commands ask for to the facts.
+import { findBlankBacks } from "../../../domain/blank-backs.ts";
 import { defined } from "../../../domain/defined.ts";
 import { type DocumentFacts, type DocumentFormat, drawnByPrinters, pack } from "../../../domain/document.ts";
-import { type DriverSettings, findBlankBacks } from "../../../domain/driver-file.ts";
+import type { DriverSettings } from "../../../domain/driver-file.ts";
 import { type Finish, kindOfFinish } from "../../../domain/finishes.ts";
 import { mediaSize } from "../../../domain/paper.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
@@ -96,7 +97,7 @@ export class DriverFileReader {
         gray: flag(inDocument.gray ?? header.gray),
         hasHeader: flag(this.#hasHeader),
         needsServer: flag(needsServer),
-        copiesInDocument: flag(inDocument.copies !== undefined),
+        copiesInDocument: flag(inDocument.copies !== undefined && this.#format === "application/vnd.hp-PCL"),
         copiesIncluded: flag(this.#hasHeader && /^%%PDFTOPDFNumCopies/m.test(this.#start)),
         blankBackEvery: findBlankBacks(pack(found).pages, blanks),
       }),

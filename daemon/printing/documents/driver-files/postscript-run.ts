@@ -28,7 +28,7 @@ export function settingsInComments(text: string): DocumentCommands {
   };
 }
 
-/** Runs before the file, and notes its requests in global memory, which no `restore` takes back. */
+/** Runs before the file, and notes its requests in global memory, which no `restore` takes back. Lasting changes do nothing, as in an original. */
 export const recordRequests = `
 currentglobal true setglobal globaldict begin
 /OwnWishes 16 dict def
@@ -49,6 +49,10 @@ end setglobal
 /setpagedevice OwnHooks /setpagedevice get def
 statusdict /setduplexmode { OwnWishes exch /Duplex exch put } bind put
 statusdict /settumble { OwnWishes exch /Tumble exch put } bind put
+/serverdict << /exitserver { pop end } >> def
+/startjob { pop pop false } def
+/setsystemparams { pop } def
+/setdevparams { pop pop } def
 /showpage {
   /#copies where { /#copies get dup type /integertype eq { OwnWishes exch /Copies exch put } { pop } ifelse } if
   OwnWishes /Gray 2 copy known { get not } { pop pop true } ifelse { OwnWishes /PageNotGray true put } if

@@ -43,6 +43,15 @@ export interface PrintOrder {
   readonly repeated?: true;
   /** The printer is asked for all copies at once, whatever is on record about it: calibration tests that. */
   readonly inOneJob?: true;
+  /** The document says everything itself, and passes with its own commands: the printer is told nothing of the ticket. */
+  readonly original?: {
+    /** Nothing at all is added to it. */
+    readonly raw?: true;
+    /** The printer is told to print in grey. */
+    readonly gray?: true;
+    /** The printer keeps it until its owner types a PIN there: it is done once the printer has it. */
+    readonly locked?: true;
+  };
   readonly document: () => AsyncIterable<Uint8Array>;
 }
 

@@ -30,7 +30,7 @@ import { optionAttributes, readLoadedTrays, readOptions } from "./ipp-options.ts
 import { readPaperLevels, readSupplies, supplyWords } from "./ipp-supplies.ts";
 import { formatAttributes, rasterAttributes, readFormatSupport, readRasters, readUrfCopies } from "./ipp-formats.ts";
 import { cut, printable } from "./printer-text.ts";
-import { pricedAttributes, ticketAttributes } from "./ticket.ts";
+import { pricedAttributes, orderAttributes } from "./ticket.ts";
 
 /** Newest first, in the order in which a printer is tried (RFC 8011 §4.1.8); old ones, and some print servers, speak only the last. */
 export const versions = [
@@ -119,7 +119,7 @@ const jobName = (order: PrintOrder): Attribute =>
   nameValue("job-name", cut(`${tokenOf(order.reference)} ${printable(order.title)}`, longestName));
 
 const jobTemplate = (order: PrintOrder, announced: AnnouncedCapabilities): readonly Attribute[] => [
-  ...ticketAttributes(order.ticket, announced),
+  ...orderAttributes(order, announced),
   ...ippCodeAttributes(order.accountingCode),
 ];
 

@@ -27,6 +27,8 @@ export interface WatchDeps {
   readonly clock: Clock;
   readonly view: JobView;
   readonly progress: JobWatcher["progress"];
+  /** Says whether the printer has the whole of a locked print, which it may keep for days. */
+  readonly isLocked?: () => boolean;
 }
 
 export interface WatchResult {
@@ -52,7 +54,7 @@ const goneMs = 3_000;
  * Watches until the job has ended, the signal aborts, or the printer was silent for `lostAfterMs` (default: for ever, the signal ends it).
  */
 export async function watchJob(
-  { clock, view, progress }: WatchDeps,
+  { clock, view, progress, isLocked }: WatchDeps,
   signal: AbortSignal,
   from: ReadingSummary,
   lostAfterMs = Number.POSITIVE_INFINITY,
@@ -80,6 +82,7 @@ export async function watchJob(
       if (final !== undefined) return { seen, final };
     }
     if (moved) movedAt = now;
+    if (isLocked?.() && waitsForPin(seen, now - movedAt)) return { seen, final: "completed" };
     if (view.mayBeSetAside && now - movedAt > asideMs && (await isSetAside(view, signal, seen))) return { seen, isSetAside: true };
     if (found !== undefined) progress(await howItGoes(view, signal, seen, now, movedAt));
     pollMs = moved ? shortestPollMs : Math.min(longestPollMs, pollMs * 1.5);
@@ -87,6 +90,10 @@ export async function watchJob(
   }
   return { seen };
 }
+
+/** Printers show a locked print as held, as waiting for its password, or as pending for ever. */
+const waitsForPin = ({ last }: ReadingSummary, unmovedForMs: number): boolean =>
+  last?.state === "pending-held" || last?.reasons.includes("job-password-wait") || (last?.state === "pending" && unmovedForMs > unmovedMs);
 
 /** Between two tries of one job CUPS shows it as stopped for a moment, too. */
 const asideMs = 2_000;

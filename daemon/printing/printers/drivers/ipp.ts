@@ -4,7 +4,7 @@
 import { makeable } from "../../../domain/conversion.ts";
 import type { Evidence } from "../../../domain/evidence.ts";
 import type { ReservationId } from "../../../domain/ids.ts";
-import { type Capabilities, lacking } from "../../../domain/printing.ts";
+import type { Capabilities } from "../../../domain/printing.ts";
 import { groupOf } from "../../../ipp/protocol/build.ts";
 import { operations, statuses } from "../../../ipp/protocol/codes.ts";
 import { type Message, tags } from "../../../ipp/protocol/message.ts";
@@ -26,6 +26,7 @@ import {
 } from "./ipp-messages.ts";
 import { cut, inPlainLetters } from "./printer-text.ts";
 import { cancelJobAndConfirm, lateCounters, type WatchResult, watchJob } from "./ipp-watch.ts";
+import { missingFeatures } from "./ticket.ts";
 
 export function createIppPrinter(uri: string, deps: IppDeps): PrinterDevice {
   const line = new Line(uri, deps);
@@ -161,9 +162,9 @@ interface Printing {
 
 async function print(printing: Printing, order: PrintOrder): Promise<Evidence> {
   // The price depends on capabilities announced some time ago: a feature that is gone by now would come out otherwise than it is paid for.
-  const lacks = lacking(order.ticket, order.format, printing.announced);
+  const lacks = missingFeatures(order, printing.announced);
   if (lacks.length > 0) throw failed(`the printer cannot do ${lacks.join(", ")}`, "never", "printer-cannot");
-  const named = { ...order, user: ownerOf(order.user) };
+  const named = { ...order, user: ownerOf(order.user), format: formatFor(order, printing.announced) };
   const plain = { ...named, user: ownerOf(inPlainLetters(named.user).trim()), title: inPlainLetters(order.title) };
   try {
     return await printAs(printing, named);
@@ -173,6 +174,14 @@ async function print(printing: Printing, order: PrintOrder): Promise<Evidence> {
     if (!isForNames || (plain.user === named.user && plain.title === named.title)) throw error;
     return printAs(printing, plain);
   }
+}
+
+/** A printer finds out itself what an original is where it does not list the format, or where PJL stands before a PDF. */
+function formatFor({ original, format }: PrintOrder, { formats }: Capabilities): string {
+  const sensed = "application/octet-stream";
+  if (!original) return format;
+  const isPdfInPjl = format === "application/pdf" && !original.raw;
+  return !formats.includes(format) || (isPdfInPjl && formats.includes(sensed)) ? sensed : format;
 }
 
 async function printAs({ line, announced, following, unlessBusy }: Printing, order: PrintOrder): Promise<Evidence> {
@@ -236,7 +245,8 @@ async function transfer(line: Line, job: RemoteJob, order: PrintOrder, following
       job.unanswered = false;
     });
 
-  const watching = { clock, view: job, progress: following.progress };
+  const isLocked = (): boolean => order.original?.locked === true && sent.all && !job.unanswered;
+  const watching = { clock, view: job, progress: following.progress, isLocked };
   const watched = await watchJob(watching, AbortSignal.any([following.signal, broken.signal]), nothingSeen);
   if (watched.final !== undefined) await Promise.race([sending, clock.sleep(lateAnswerMs, dropped.signal).catch(() => undefined)]);
   dropped.abort();

@@ -2,7 +2,7 @@
 // 9100 of the same host speaks PJL, that gives capabilities and counts pages; elsewhere the document is charged as sent, unverified.
 import { mostCopies } from "../../../domain/document.ts";
 import { type Evidence, stoppedByPerson } from "../../../domain/evidence.ts";
-import { type Capabilities, lacking } from "../../../domain/printing.ts";
+import type { Capabilities } from "../../../domain/printing.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { Fault, isFault } from "../../../runtime/faults.ts";
 import type { JobWatcher, PrinterDevice, PrinterStatus, PrintOrder } from "./contract.ts";
@@ -20,14 +20,14 @@ import {
   receiveJob,
 } from "./lpd-messages.ts";
 import type { PjlAbilities } from "./pjl-abilities.ts";
-import { withoutCommands } from "../../documents/driver-files/bare-document.ts";
 import { evidenceOf } from "./pjl-evidence.ts";
-import { closeJob, openCodedJob, openJob } from "./pjl.ts";
+import { type DocumentFrame, frameOf } from "./pjl-frame.ts";
 import { RawJob } from "./raw-job.ts";
 import { everything, RawLine, type PjlAnswers } from "./raw-line.ts";
 import { handleOf, recall } from "./raw-recall.ts";
 import { type Address, openSocket } from "./raw-wire.ts";
-import { asSaid } from "./uri-capabilities.ts";
+import { missingFeatures } from "./ticket.ts";
+import { asSaid, takesRaw } from "./uri-capabilities.ts";
 
 interface Server {
   readonly address: Address;
@@ -45,6 +45,7 @@ export function createLpdPrinter(
   { clock, pjlPort = 9100, said }: { clock: Clock; pjlPort?: number; said?: URLSearchParams },
 ): PrinterDevice {
   const line = new RawLine((signal) => openSocket({ ...address, port: pjlPort }, clock, signal), clock);
+  line.isMute = takesRaw(said);
   const server = { address, queue, clock, line, believed: asSaid(unheard, said) };
   return {
     async capabilities(signal) {
@@ -73,6 +74,7 @@ const pjlMs = 2_000;
 
 /** undefined: nothing there speaks PJL. */
 async function pjlOf({ line, clock }: Server, signal: AbortSignal): Promise<(PjlAbilities & { readonly told: PjlAnswers }) | undefined> {
+  if (line.isMute) return undefined;
   try {
     const wire = await line.open(AbortSignal.any([signal, clock.timeout(pjlMs)]));
     const heard = await line.abilities(wire, line.put(wire, ...everything), pjlMs, signal).finally(() => wire.finish());
@@ -101,9 +103,9 @@ async function print(server: Server, order: PrintOrder, following: JobWatcher): 
   const job = new RawJob(line, token, following.progress);
   try {
     // A server that has no such port is not waited for before each job, where it can do without.
-    const alone = line.talks === false && lacking(order.ticket, order.format, server.believed).length === 0;
-    const pjl = alone ? undefined : await pjlOf(server, following.signal);
-    const lacks = lacking(order.ticket, order.format, pjl?.capabilities ?? server.believed);
+    const alone = line.talks === false && missingFeatures(order, server.believed).length === 0;
+    const pjl = alone || order.original?.raw ? undefined : await pjlOf(server, following.signal);
+    const lacks = missingFeatures(order, pjl?.capabilities ?? server.believed);
     if (lacks.length > 0)
       throw new Fault("printer-failed", `the printer cannot do ${lacks.join(", ")}`, { retry: "never", trouble: "printer-cannot" });
     if (pjl?.told) job.begin(pjl.told);
@@ -111,8 +113,8 @@ async function print(server: Server, order: PrintOrder, following: JobWatcher): 
     await call.say(receiveJob(server.queue));
     await call.yes();
     await following.started(handleOf(job.heard.before));
-    const before = pjl ? openJob({ ...order, token }, pjl) : openCodedJob(token, order.accountingCode);
-    const around = before === undefined ? bare : { before, after: (longer = 0) => closeJob(token, longer) };
+    const around = frameOf(order, token, pjl);
+    job.original = order.original;
     const copies = pjl ? 1 : order.ticket.copies;
     const number = String(Number.parseInt(token.slice(1, 9), 16) % 1_000).padStart(3, "0");
     const fault = await transfer(call, job, order, { ...order, number, copies }, around, { ...following, clock });
@@ -128,12 +130,8 @@ const [tickMs, notTakingMs] = [500, 10_000];
 /** Limit of bytes removed around a document: drivers and Ghostscript add some hundred. */
 const mostLeftAway = 4_096;
 
-interface DocumentFrame {
-  readonly before: string;
-  /** Made longer by what was left away of the document, for its length was announced. */
-  readonly after: (longer?: number) => string;
-}
-const bare: DocumentFrame = { before: "", after: (longer = 0) => (longer === 0 ? "" : tooMuch()) };
+/** The length of a document is announced, so the frame's end makes up for what was left away of it. Without a frame nothing can. */
+const nothingAfter = (longer = 0): string => (longer === 0 ? "" : tooMuch());
 const tooMuch = (): never => {
   throw new Fault("printer-failed", "the document holds commands for the printer", { retry: "never", trouble: "printer-cannot" });
 };
@@ -142,9 +140,9 @@ const tooMuch = (): never => {
 async function transfer(
   call: LpdCall,
   job: RawJob,
-  { document, bytes }: PrintOrder,
+  { bytes }: PrintOrder,
   lpd: LpdJob,
-  { before, after }: DocumentFrame,
+  { before, document, after = nothingAfter }: DocumentFrame,
   { clock, progress }: Pick<JobWatcher, "progress"> & { readonly clock: Clock },
 ): Promise<unknown> {
   const send = async (): Promise<void> => {
@@ -157,7 +155,7 @@ async function transfer(
     await call.yes();
     await call.say(before);
     let left = bytes;
-    for await (const chunk of withoutCommands(document())) {
+    for await (const chunk of document()) {
       job.sent.any = true;
       left -= chunk.length;
       await call.say(chunk);

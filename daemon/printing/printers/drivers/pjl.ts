@@ -80,6 +80,10 @@ function copyCommands({ copies, uncollated }: Ticket, { quantity, capabilities }
   return quantity ? [`SET ${quantity}=${copies}`] : [];
 }
 
+/** Commands before an original, which sets everything itself. Its own JOB and EOJ lie within these: printers count nested jobs. */
+export const openOuterJob = ({ token, title, accountingCode }: Pick<PjlJob, "token" | "title" | "accountingCode">): string =>
+  commands(...listening, `JOB NAME=${quoted(`${token} ${title}`)}`, ...pjlCodeCommands(accountingCode));
+
 /**
  * The commands that end a job, after its document or in place of the rest of one that is given up. `longer` pads them by so many spaces.
  */

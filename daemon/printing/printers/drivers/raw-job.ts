@@ -3,7 +3,8 @@
 import { defined } from "../../../domain/defined.ts";
 import type { FinalState } from "../../../domain/evidence.ts";
 import { isFault } from "../../../runtime/faults.ts";
-import type { Progress } from "./contract.ts";
+import type { PrintOrder, Progress } from "./contract.ts";
+import { NestedJobs } from "./nested-jobs.ts";
 import { type PjlJobReport, hear, impressionsOf, nothingHeard } from "./pjl-evidence.ts";
 import type { PjlAnswer } from "./pjl-answers.ts";
 import { closeJob, listen } from "./pjl.ts";
@@ -38,10 +39,14 @@ export class RawJob {
   sent = { any: false, all: false, allAt: 0 };
   /** The document was not sent in full. */
   cut = false;
+  /** Set where the document passes with its own commands. */
+  original: PrintOrder["original"];
+  readonly #nested: NestedJobs;
 
   constructor(line: RawLine, token: string, progress: (progress: Progress) => void, wire?: RawConnection) {
     this.#line = line;
     this.token = token;
+    this.#nested = new NestedJobs(token);
     this.#progress = progress;
     this.#first = wire;
     this.wire = wire;
@@ -143,7 +148,10 @@ export class RawJob {
   /** Reads new answers. Says whether something moved. */
   #listen(wire: RawConnection): boolean {
     const before = this.heard;
-    for (const answer of wire.take()) this.heard = hear(this.heard, answer, this.token);
+    for (const message of wire.take()) {
+      const answer = this.original ? this.#nested.translate(message) : message;
+      if (answer) this.heard = hear(this.heard, answer, this.token);
+    }
     const { page, counter, condition, end } = this.heard;
     return page !== before.page || counter !== before.counter || condition?.state !== before.condition?.state || end !== before.end;
   }
@@ -159,7 +167,7 @@ export class RawJob {
     }
     if (answers === 0 || still < restMs || (condition && condition.state !== "idle")) return undefined;
     // The printer has read everything and is ready: pages that it did not report did not come out.
-    return impressionsOf(this.heard) === 0 ? "aborted" : "completed";
+    return impressionsOf(this.heard) === 0 && !this.original?.locked ? "aborted" : "completed";
   }
 
   #isLost(wire: RawConnection, now: number): boolean {

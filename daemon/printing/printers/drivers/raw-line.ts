@@ -32,6 +32,8 @@ export class RawLine {
   able: PjlAbilities | undefined;
   /** Says whether the printer has answered since the start; undefined: not asked yet. */
   talks: boolean | undefined;
+  /** It is never asked anything: label printers and tills print the question. */
+  isMute = false;
   /** State reported by the job that it has from this box. */
   job: PrinterStatus | undefined;
   /** Its page counter when it got its first job in this life: pages after that are not of the life before. */
@@ -87,7 +89,7 @@ export class RawLine {
     const wire = await this.open(signal);
     try {
       // One that never answered may print the question.
-      if (this.talks === false) return { state: "idle", reasons: [] };
+      if (this.talks === false || this.isMute) return { state: "idle", reasons: [] };
       const told = await this.answer(wire, this.put(wire, "STATUS"), answerMs, signal);
       return conditionIn(told) ?? { state: told || !this.talks ? "idle" : "processing", reasons: [] };
     } finally {

@@ -1,20 +1,20 @@
 // The driver for socket: printers: a document on a bare TCP connection, port 9100 by custom, between PJL commands. A printer that answers
 // reports what came out; for one that does not, the document is charged as sent, unverified.
 import { type Evidence, stoppedByPerson } from "../../../domain/evidence.ts";
-import { lacking } from "../../../domain/printing.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { Fault, isFault, type PrinterTrouble, unreachable } from "../../../runtime/faults.ts";
 import type { JobWatcher, PrinterDevice, PrintOrder, Progress } from "./contract.ts";
 import { tokenOf } from "./ipp-messages.ts";
 import type { PjlAbilities } from "./pjl-abilities.ts";
-import { withoutCommands } from "../../documents/driver-files/bare-document.ts";
 import { evidenceOf } from "./pjl-evidence.ts";
-import { closeJob, openJob } from "./pjl.ts";
+import { type DocumentFrame, frameOf } from "./pjl-frame.ts";
+import { printBytes } from "./raw-bytes.ts";
 import { RawJob } from "./raw-job.ts";
 import { handleOf, recall } from "./raw-recall.ts";
 import { answerMs, everything, RawLine, type PjlAnswers } from "./raw-line.ts";
 import { type Address, openSocket, type RawConnection } from "./raw-wire.ts";
-import { asSaid } from "./uri-capabilities.ts";
+import { missingFeatures } from "./ticket.ts";
+import { asSaid, takesRaw } from "./uri-capabilities.ts";
 
 /** Creates the device for a socket: address. `said`: the capabilities in that address. */
 export function createRawPrinter(
@@ -23,6 +23,7 @@ export function createRawPrinter(
 ): PrinterDevice {
   const line = new RawLine((signal) => openSocket(address, clock, signal), clock);
   line.believed = { ...line.believed, capabilities: asSaid(line.believed.capabilities, said) };
+  line.isMute = takesRaw(said);
   return createPrinterAt(line);
 }
 
@@ -34,13 +35,14 @@ export function createPrinterAt(line: RawLine): PrinterDevice {
       if (line.job) return (line.able ?? line.believed).capabilities;
       const wire = await line.open(signal);
       try {
+        if (line.isMute) return line.believed.capabilities;
         return (await line.abilities(wire, line.put(wire, ...everything), answerMs, signal)).capabilities;
       } finally {
         wire.finish();
       }
     },
     status: (signal) => line.status(signal),
-    print: (order, following) => print(line, order, following),
+    print: (order, following) => (order.original?.raw || (order.original && line.isMute) ? printBytes : print)(line, order, following),
     recall: (reference, handle, following) => recall(line, reference, handle, following),
   };
 }
@@ -61,8 +63,7 @@ async function attention(
   following: JobWatcher,
 ): Promise<PjlAbilities & { readonly told: PjlAnswers }> {
   // One that never answered is not waited for where what is believed of it will do; if it talks by now, the job hears it.
-  if (line.talks === false && lacking(order.ticket, order.format, line.believed.capabilities).length === 0)
-    return { ...line.believed, told: undefined };
+  if (line.talks === false && missingFeatures(order, line.believed.capabilities).length === 0) return { ...line.believed, told: undefined };
   const echo = line.put(wire, ...everything);
   const able = await line.abilities(wire, echo, firstAnswerMs, following.signal);
   if (able.told || !line.talks) return able;
@@ -83,14 +84,17 @@ async function print(line: RawLine, order: PrintOrder, following: JobWatcher): P
   try {
     const able = await attention(line, wire, order, { ...following, progress });
     // The price depends on capabilities reported some time ago: a feature that is gone by now would come out otherwise than it is paid for.
-    const lacks = lacking(order.ticket, order.format, able.capabilities);
+    const lacks = missingFeatures(order, able.capabilities);
     if (lacks.length > 0) throw failed(`the printer cannot do ${lacks.join(", ")}`, "never", "printer-cannot");
     job.begin(able.told ?? []);
     const { before } = job.heard;
     line.firstCount ??= before;
     await following.started(handleOf(before));
     if (following.signal.aborted) throw failed("given up before anything was sent", "later", "printer-busy");
-    return await transfer(job, wire, order, following.signal, able);
+    // A printer that has never answered may not know PJL, and its driver knows best.
+    const frame = frameOf(order, job.token, order.original && !line.talks ? undefined : able);
+    job.original = order.original;
+    return await transfer(job, wire, frame, following.signal);
   } finally {
     line.job = undefined;
     job.leave();
@@ -98,17 +102,17 @@ async function print(line: RawLine, order: PrintOrder, following: JobWatcher): P
 }
 
 /** Sends the document and watches at the same time, for a printer out of paper stops taking bytes. Throws only when no byte was pulled. */
-async function transfer(job: RawJob, wire: RawConnection, order: PrintOrder, signal: AbortSignal, able: PjlAbilities): Promise<Evidence> {
+async function transfer(job: RawJob, wire: RawConnection, frame: DocumentFrame, signal: AbortSignal): Promise<Evidence> {
   const broken = new AbortController();
   const stop = AbortSignal.any([signal, broken.signal]);
   const send = async (): Promise<void> => {
-    await wire.say(openJob({ ...order, token: job.token }, able));
-    for await (const chunk of withoutCommands(order.document())) {
+    await wire.say(frame.before);
+    for await (const chunk of frame.document()) {
       if (stop.aborted) return;
       job.sent.any = true;
       await wire.say(chunk);
     }
-    await wire.say(closeJob(job.token));
+    await wire.say(frame.after?.() ?? "");
     if (!stop.aborted) job.sentAll();
   };
   send().catch((error: unknown) => broken.abort(error));

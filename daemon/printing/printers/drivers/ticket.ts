@@ -4,11 +4,22 @@ import { defined } from "../../../domain/defined.ts";
 import type { Ticket } from "../../../domain/document.ts";
 import { finishesOf, resolveFinish } from "../../../domain/finishes.ts";
 import { finishesAt } from "../../../domain/print-options.ts";
-import type { Capabilities } from "../../../domain/printing.ts";
+import { type Capabilities, type Feature, lacking } from "../../../domain/printing.ts";
 import { attribute, enumeration, integer, keyword } from "../../../ipp/protocol/build.ts";
 import { collationKeywords, finishingNumbers, orientationNumber } from "../../../ipp/protocol/finishings.ts";
 import { jobMediaCol, keywordOrName } from "../../../ipp/protocol/media.ts";
 import { type Attribute, tags } from "../../../ipp/protocol/message.ts";
+import type { PrintOrder } from "./contract.ts";
+
+/** Lists the features of an order that a printer lacks. The driver of an original has settled that with its printer. */
+export const missingFeatures = ({ original, ticket, format }: PrintOrder, capabilities: Capabilities): readonly Feature[] =>
+  original ? [] : lacking(ticket, format, capabilities);
+
+/** Job template attributes of an order. Beside an original they would overrule its driver. */
+export function orderAttributes({ original, ticket }: PrintOrder, capabilities: Capabilities): readonly Attribute[] {
+  if (!original) return ticketAttributes(ticket, capabilities);
+  return original.gray && capabilities.colorModes?.includes("monochrome") ? [keyword("print-color-mode", "monochrome")] : [];
+}
 
 /** Job template attributes (RFC 8011 §5.2, PWG 5100.13 §6.2), all of them explicit: a printer's own defaults are not what was priced. */
 export function ticketAttributes(ticket: Ticket, capabilities: Capabilities): readonly Attribute[] {

@@ -6,12 +6,15 @@ import { languageOf } from "./pjl-abilities.ts";
 /** Says whether a query holds only a known language in `takes`, `color=no` or `duplex=no`. */
 export const isSaid = (query: URLSearchParams): boolean =>
   [...query].every(([name, value]) =>
-    name === "takes" ? languageOf(value) !== undefined : /^(?:color|duplex)$/.test(name) && value === "no",
+    name === "takes" ? value === "RAW" || languageOf(value) !== undefined : /^(?:color|duplex)$/.test(name) && value === "no",
   );
+
+/** Says whether an address names a printer of raw queues only, which gets no byte that its documents do not have. */
+export const takesRaw = (query: URLSearchParams | undefined): boolean => query?.get("takes") === "RAW";
 
 /** Applies the query of a printer's address to the capabilities that are believed without it. */
 export function asSaid(believed: Capabilities, query: URLSearchParams | undefined): Capabilities {
-  const format = languageOf(query?.get("takes") ?? "");
+  const format = takesRaw(query) ? "application/octet-stream" : languageOf(query?.get("takes") ?? "");
   return {
     ...believed,
     formats: format ? [format] : believed.formats,

@@ -78,6 +78,7 @@ test("a document that cannot be made leaves its job held and its owner's money a
   const conversion: Conversion = {
     make: () => Promise.reject(new Fault("engine-failed", "it broke", { retry: "later" })),
     order: () => assert.fail("it is no document in a printer's own language"),
+    keep: () => assert.fail("it is no driver's file"),
     close: async () => {},
   };
   const deliver = makeFirst({ accounting, conversion, toPdf: () => assert.fail(), log: quiet }, () => assert.fail("nothing is sent"));

@@ -1,0 +1,134 @@
+// Takes over the makers' own drivers, drawn by a seed from every make: each prints through the box what it printed without it and is
+// counted right, or is left alone with a reason. QUOIN_TEST_SEED and QUOIN_TEST_DRIVERS choose others, or another number of them.
+import assert from "node:assert/strict";
+import { execFile } from "node:child_process";
+import { readFile, writeFile } from "node:fs/promises";
+import { test } from "node:test";
+import { promisify } from "node:util";
+import { testDocument } from "../../../daemon/printing/printers/calibration.ts";
+import { type CupsServer, savedQueues, startPrintServer } from "../../fakes/cups-server.ts";
+import { noCupsd } from "../../fakes/cupsd.ts";
+import { type SocketSink, startSocketSink } from "../../fakes/socket-sink.ts";
+import { listMakerDrivers, unpackMakerDrivers } from "../../setup/maker-drivers.ts";
+import { needs } from "../../setup/tools.ts";
+import { Chance } from "../../sim/random.ts";
+import { endedJobs, hallConfig, type TestBox, until } from "../box-process.ts";
+import { heldJobs, ownHall } from "../hall.ts";
+
+const run = promisify(execFile);
+const skip = noCupsd() || needs("openprinting-ppds", "python3", "gs");
+const seed = Number(process.env["QUOIN_TEST_SEED"] ?? 1);
+const count = Number(process.env["QUOIN_TEST_DRIVERS"] ?? 200);
+const jobMs = 180_000;
+
+/** Draws from each make in turn, so that one with eight drivers is tried as well as one with a thousand. */
+function draw(names: readonly string[]): readonly string[] {
+  const chance = new Chance(seed);
+  const makes = [...Map.groupBy(names, (name) => name.split("/")[0]).values()];
+  const drawn: string[] = [];
+  while (drawn.length < count) for (const make of makes) if (make.length > 0) drawn.push(...make.splice(chance.below(make.length), 1));
+  return drawn.slice(0, count);
+}
+
+const wantedChoices: readonly (readonly [option: RegExp, choice: RegExp])[] = [
+  [/^(?:InputSlot|MediaType|OutputBin|UserCode|K[mM]Manag\w+|JCLMJOBMANAGERCODE|DeptCode)$/, /./],
+  [/^(?:KC|Km|AR|JCLAR|OC|OK|JCL)?Stapl(?:e|eLocation|eJob|ing)$/, /./],
+  [/^(?:JobType|BRJobHold|JCLCDPType)$/, /^(?:LockedPrint|Private|Confidential)$/],
+  [/^Duplex$/, /^DuplexNoTumble$/],
+];
+
+/** Two collated copies on both sides, with a tray, a paper type, a bin, a staple, a user code and a locked print where the driver has them. */
+function optionsOf(ppd: string): readonly string[] {
+  const chosen = [...ppd.matchAll(/^\*(?:JCL)?OpenUI \*(\w+)/gm)].flatMap(([, option = ""]) => {
+    const wanted = wantedChoices.find(([name]) => name.test(option))?.[1];
+    const choices = [...ppd.matchAll(new RegExp(`^\\*${option} (\\w+)[/:]`, "gm"))].map(([, choice = ""]) => choice);
+    const choice = choices.findLast((each) => wanted?.test(each));
+    return choice === undefined ? [] : [`${option}=${choice}`];
+  });
+  return ["-n", "2", ...["Collate=True", ...chosen].flatMap((option) => ["-o", option])];
+}
+
+/** Lines that the box takes out, or that differ from job to job. */
+const mayDiffer = /^@PJL (?:RDYMSG|DEFAULT|JOB |SET (?:DATE|TIME))|^%%CreationDate|20\d{10}/;
+
+/** The lines of a job that say how it is printed: its header, and the PostScript before its first page. */
+function settingsOf(job: string): readonly string[] {
+  const [head = ""] = job.split(/^%%Page: |%PDF-|\) HP-PCL XL|\x1b\*r/m, 1);
+  return head.split(/\r?\n|\x1b%-12345X/).filter((line) => line !== "" && !mayDiffer.test(line));
+}
+
+/** The first line of `before` that `after` lacks, or has in another order. */
+function firstMissing(before: readonly string[], after: readonly string[]): string | undefined {
+  let at = 0;
+  return before.find((line) => (at = after.indexOf(line, at) + 1) === 0);
+}
+
+interface Queue {
+  readonly name: string;
+  readonly driver: string;
+  readonly options: readonly string[];
+  readonly sink: SocketSink;
+}
+
+async function print({ at }: CupsServer, { name, options, sink }: Queue, hasFailed = async (): Promise<boolean> => false): Promise<string> {
+  sink.received.length = 0;
+  await run("lp", ["-h", at("socket"), "-U", "amelie", "-d", name, "-t", name, ...options, at("essay.pdf")]);
+  const arrived = async () => sink.received.find((job) => job.length > 1_000) ?? ((await hasFailed()) ? "" : undefined);
+  return until(`the job of ${name}`, arrived, jobMs).catch(() => "");
+}
+
+/** What is wrong with the print through the box; undefined: nothing. */
+async function faultOf(box: TestBox, server: CupsServer, queue: Queue, before: string): Promise<string | undefined> {
+  const stuck = async () => (await heldJobs(box)).find((job) => job.queue === queue.name && job.problem !== undefined);
+  const after = await print(server, queue, async () => (await stuck()) !== undefined);
+  if (after === "") return `nothing came out: ${(await stuck())?.problem}`;
+  const missing = firstMissing(settingsOf(before), settingsOf(after));
+  if (missing !== undefined) return `lost ${missing.slice(0, 80)}`;
+  const row = await until("the charge", async () => (await endedJobs(box)).find((each) => each.queue === queue.name), jobMs);
+  const wanted = /\) HP-PCL XL|\x1b\*r/.test(before) ? [6, 8] : [6];
+  return wanted.includes(row.impressions) && row.ended === "completed" ? undefined : `${row.ended} with ${row.impressions} sides for 6`;
+}
+
+test(`${count} drivers of seed ${seed} print as before, or are left alone`, { skip, timeout: 3 * 60 * 60_000 }, async (t) => {
+  const sinks = await Promise.all([startSocketSink(t), startSocketSink(t)]);
+  const { box } = await ownHall(t, { box: { config: `${hallConfig}printers:\n  ports: [${sinks.map(({ port }) => port)}]\n` } });
+  const server = await startPrintServer([]);
+  t.after(() => server.close());
+  await writeFile(server.at("essay.pdf"), testDocument("Essay"));
+  const drivers = draw(await listMakerDrivers());
+  const queues: Queue[] = [];
+  for (const [i, path] of (await unpackMakerDrivers(drivers, server.at("tmp"))).entries()) {
+    const sink = sinks[i % sinks.length] as SocketSink;
+    const device = `socket://127.0.0.1:${sink.port}/?snmp=false&waiteof=false`;
+    await run("lpadmin", ["-h", server.at("socket"), "-p", `q${i}`, "-E", "-v", device, "-P", path]);
+    queues.push({ name: `q${i}`, driver: drivers[i] ?? "", options: optionsOf(await readFile(path, "latin1")), sink });
+  }
+  const atEachSink = (act: (queue: Queue) => Promise<unknown>) =>
+    Promise.all(
+      sinks.map(async (sink) => {
+        for (const queue of queues) if (queue.sink === sink) await act(queue);
+      }),
+    );
+  const before = new Map<Queue, string>();
+  await atEachSink(async (queue) => before.set(queue, await print(server, queue)));
+  await savedQueues(server);
+
+  const places = ["--cups", server.at("etc"), "--socket", server.at("socket")];
+  const answer = await box.quoin("print-server", "redirect", "--all", ...places);
+  const outcomes = new Map((answer["queues"] as { name: string; why?: string; refused?: string }[]).map((each) => [each.name, each]));
+  const faults: string[] = [];
+  const leftAlone: Queue[] = [];
+  await atEachSink(async (queue) => {
+    const { why, refused } = outcomes.get(queue.name) ?? { refused: "no outcome" };
+    const fault = why === undefined ? (refused ?? (await faultOf(box, server, queue, before.get(queue) ?? ""))) : undefined;
+    if (fault !== undefined) faults.push(`${queue.driver}: ${fault}`);
+    if (why === undefined) return;
+    leftAlone.push(queue);
+    console.log(`left alone, ${why}: ${queue.driver}`);
+  });
+  const isCounted = ({ driver }: Queue): boolean => !/\/(?:PXL|PCL5)\//.test(driver);
+  const [all, kept] = [queues.filter(isCounted).length, leftAlone.filter(isCounted).length];
+  console.log(`taken over: ${count - leftAlone.length} of ${count}; of PostScript and PDF drivers ${all - kept} of ${all}`);
+  assert.deepEqual(faults, []);
+  assert.ok(kept * 10 <= all, `${kept} of ${all} PostScript and PDF drivers were left alone`);
+});

@@ -1,0 +1,33 @@
+// The makers' own PPD files, out of Debian's openprinting-ppds. That package is one Python program with all of them in one archive.
+import { execFile } from "node:child_process";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { toolPath } from "./tools.ts";
+
+/** The program's own `cat` unpacks the archive anew for each file, which takes seconds. */
+const unpack = `
+import base64, lzma, runpy, sys
+index = runpy.run_path(sys.argv[1])["load"]()
+archive = lzma.LZMAFile(__import__("io").BytesIO(base64.b64decode(index.pop("ARCHIVE"))))
+if len(sys.argv) == 2: print("\\n".join(index))
+for number, name in sorted(enumerate(sys.argv[3:]), key=lambda wanted: index[wanted[1]][0]):
+    archive.seek(index[name][0])
+    open(f"{sys.argv[2]}/{number}.ppd", "wb").write(archive.read(index[name][1]))
+`;
+
+const prefix = "0/ppd/openprinting/";
+
+const run = (...args: readonly string[]) =>
+  promisify(execFile)("python3", ["-c", unpack, toolPath("openprinting-ppds") ?? "", ...args], { maxBuffer: 16 * 1024 * 1024 });
+
+/** Names of all drivers, such as `Ricoh/PS/Ricoh-MP_C3004_PS.ppd`: the make comes first. */
+export async function listMakerDrivers(): Promise<readonly string[]> {
+  const lines = (await run()).stdout.trim().split("\n");
+  return lines.map((line) => line.slice(prefix.length)).toSorted();
+}
+
+/** Writes the drivers into a directory, and answers their paths. */
+export async function unpackMakerDrivers(names: readonly string[], directory: string): Promise<readonly string[]> {
+  await run(directory, ...names.map((name) => prefix + name));
+  return names.map((_, number) => join(directory, `${number}.ppd`));
+}
