@@ -389,6 +389,7 @@ function startUpkeep(
   const mending = every(askStoppedEveryMs, "ask stopped printers", () => monitor.stopped(), { clock, log });
   shutdown.add("schedules", async () => {
     unfollow();
+    monitor.close();
     await Promise.all([retention.stop(), recovering.stop(), trying.stop(), asking.stop(), mending.stop()]);
   });
   return retention;

@@ -83,11 +83,12 @@ export async function calibrate(
 ): Promise<Calibration> {
   const capabilities = await device.capabilities(following.signal);
   if (capabilities.passesOn) return { why: "passes-on" };
-  const maxCopies = Math.min(forFormat(capabilities, "application/pdf").copies, 3);
+  const support = forFormat(capabilities, "application/pdf");
+  const maxCopies = Math.min(support.copies, 3);
   // Copies that it announces for other formats, such as photographs, stay untested.
   const untested = maxCopies === 1 && capabilities.copies > 1 ? { singleCopies: true as const } : {};
   for (const copies of maxCopies < 2 ? [1] : [2, 3].slice(0, maxCopies - 1)) {
-    const print = { copies, duplex: capabilities.duplex };
+    const print = { copies, duplex: support.duplex };
     const order = testOrder(print, capabilities, reference());
     const lacks = lacking(order.ticket, order.format, capabilities);
     if (lacks.length > 0) return { why: "lacks", lacks };

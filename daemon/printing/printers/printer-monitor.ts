@@ -67,9 +67,19 @@ export class PrinterMonitor {
   readonly #followers = new Set<() => void>();
   /** Time at which each printer was last asked for its capabilities since the start (monotonic ms). */
   readonly #probedAt = new Map<PrinterName, number>();
+  readonly #closing = new AbortController();
 
   constructor(parts: PrinterMonitorParts) {
     this.#parts = parts;
+  }
+
+  /** Ends the questions that are under way, so that a box that stops does not wait for sleeping printers. */
+  close(): void {
+    this.#closing.abort();
+  }
+
+  #timeout(ms: number): AbortSignal {
+    return AbortSignal.any([this.#parts.clock.timeout(ms), this.#closing.signal]);
   }
 
   /** Throws Fault printer-failed for a printer that is not set up. */
@@ -128,7 +138,7 @@ export class PrinterMonitor {
   /** Asks what it can do and writes that down. Throws Fault printer-failed. */
   async probe(name: PrinterName, limitMs: number = this.#limitFor(name)): Promise<Capabilities | Refusal> {
     // Each answer has its own time: a copier that needs three seconds for one is not off.
-    const inTime = (): AbortSignal => this.#parts.clock.timeout(limitMs);
+    const inTime = (): AbortSignal => this.#timeout(limitMs);
     try {
       const told = await this.deviceFor(name).capabilities(inTime());
       await this.#look(name, inTime());
@@ -139,7 +149,7 @@ export class PrinterMonitor {
       this.#probedAt.set(name, this.#parts.clock.monotonic());
       return refused ?? capabilities;
     } catch (error) {
-      this.#stands(unreachable(name, error));
+      if (!this.#closing.signal.aborted) this.#stands(unreachable(name, error));
       throw error;
     }
   }
@@ -216,7 +226,7 @@ export class PrinterMonitor {
   async round(): Promise<void> {
     const printers = [...this.#parts.accounting.ask({ name: "printers" })].values();
     const asker = async (): Promise<void> => {
-      for (const printer of printers) await this.#visit(printer);
+      for (const printer of printers) if (!this.#closing.signal.aborted) await this.#visit(printer);
     };
     await Promise.all(Array.from({ length: askedAtOnce }, asker));
   }
@@ -225,9 +235,10 @@ export class PrinterMonitor {
     try {
       const probedAt = this.#probedAt.get(name) ?? Number.NEGATIVE_INFINITY;
       if (capabilities && this.#parts.clock.monotonic() - probedAt < probeAgainMs)
-        await this.#look(name, this.#parts.clock.timeout(this.#limitFor(name)));
+        await this.#look(name, this.#timeout(this.#limitFor(name)));
       else await this.probe(name);
     } catch (error) {
+      if (this.#closing.signal.aborted) return;
       if (this.#conditions.get(name)?.state !== "unreachable") this.#parts.log.warn("printer does not answer", { printer: name, error });
       this.#stands(unreachable(name, error));
     }

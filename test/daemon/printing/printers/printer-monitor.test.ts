@@ -123,6 +123,19 @@ test("a sleeping printer that needs 18 s for its first answer is added", async (
   assert.equal(clock.monotonic(), 18_000);
 });
 
+test("a box that stops does not wait for a silent printer, nor call it unreachable", async (t) => {
+  const silent = createServer((socket) => {
+    socket.on("error", () => undefined).resume();
+    monitor.close();
+  });
+  await new Promise<void>((resolve) => silent.listen(0, "127.0.0.1", resolve));
+  t.after(() => silent.close());
+  const { port } = silent.address() as { port: number };
+  const { monitor } = await stage(t, `ipp://127.0.0.1:${port}/ipp/print`, undefined, { clock: new ManualClock() });
+  await monitor.round();
+  assert.equal(monitor.condition(hall).state, "unknown");
+});
+
 test("a printer on record from before is asked about each format in the first round", async (t) => {
   const byFormat = { "image/jpeg": [range("copies-supported", 1, 1), keyword("sides-supported", "one-sided")] };
   const { monitor, world } = await stage(t, await printerAt(t, { urf: ["CP1", "RS600", "W8-16", "SRGB24", "DM3"], byFormat }));
