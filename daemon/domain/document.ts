@@ -56,7 +56,7 @@ export interface Page {
   readonly size: SizeClass;
 }
 
-/** How a client drew a PWG or Apple raster. */
+/** Resolution, pixel types and header settings of a client's PWG or Apple raster. */
 export interface RasterFacts {
   /** Absent where pages differ, or dots are not square. */
   readonly dpi?: number;

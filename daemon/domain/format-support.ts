@@ -1,4 +1,4 @@
-// What a printer can do with a document of one format. Many announce 99 copies, which holds for photographs, and print a raster once.
+// Capabilities of a printer for one format. Many announce 99 copies, which holds for photographs, and print a raster once.
 import type { EvidenceProfile } from "./evidence.ts";
 
 /** The capabilities that differ between formats. */

@@ -17,7 +17,7 @@ const grayTypes: readonly RasterType[] = ["sgray_8", "black_8", ...colorTypes, "
 /** Says whether pixels of this type can have colour. */
 export const isColorType = (type: string): boolean => !/^(s?gray|black)_/.test(type);
 
-/** What a printer announces for one format. An empty list, or an absent `back`, means that it did not say. */
+/** Rasters that a printer announces for one format. An empty list, or an absent `back`, means that it did not say. */
 interface RasterSupport {
   readonly types: readonly string[];
   readonly dpi: readonly number[];

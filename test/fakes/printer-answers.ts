@@ -55,7 +55,7 @@ export interface FakePrinterOptions {
   readonly urf?: readonly [string, ...string[]];
   /** Attributes that replace the usual ones in the answer about one `document-format` (RFC 8011 §4.2.5.1). Their `copies-supported` holds. */
   readonly byFormat?: Readonly<Record<string, readonly Attribute[]>>;
-  /** It makes one copy of any document, and announces more. */
+  /** Makes one copy of any document, and announces more. */
   readonly ignoresCopies?: boolean;
   /** By IPP's numbers; absent: it does not speak of them. */
   readonly finishings?: readonly [number, ...number[]];

@@ -138,7 +138,7 @@ const usualRaster = ({ color }: Pick<Capabilities, "color">): RasterKinds => ({
 /** Raster the box can look into; other it could not price. Not `black_1`: Windows draws in the coarsest it is told of. */
 const readableTypes: readonly string[] = ["sgray_8", "sgray_16", "srgb_8", "srgb_16", "adobe-rgb_8", "adobe-rgb_16", "cmyk_8", "cmyk_16"];
 
-/** What all of them take, so that a raster is seldom rewritten, and always sGray and sRGB, which the box rewrites for any of them. */
+/** Offers the rasters that all printers take, which need no rewriting, and always sGray and sRGB, which the box can rewrite for any. */
 function rasterOf(able: readonly Capabilities[], color: boolean): RasterKinds {
   const kinds = able.map((each) => each.raster ?? usualRaster(each));
   const dpi = (kinds[0]?.dpi ?? []).filter((each) => kinds.every((kind) => kind.dpi.includes(each)));

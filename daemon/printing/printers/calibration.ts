@@ -29,10 +29,10 @@ export interface TestPrint {
   readonly duplex: boolean;
 }
 
-type Counting = Omit<EvidenceProfile, "calibratedAt">;
+type CountingRule = Omit<EvidenceProfile, "calibratedAt">;
 
 /** Ways in which a counter may run, with the number that each shows for one copy. */
-const waysToCount = (duplex: boolean): readonly { readonly shows: number; readonly counting: Counting }[] => [
+const waysToCount = (duplex: boolean): readonly { readonly shows: number; readonly counting: CountingRule }[] => [
   { shows: pages, counting: { perCopy: false, countsBlankBacks: false } },
   ...(duplex
     ? [
@@ -48,7 +48,7 @@ const sheetsInCopy = (duplex: boolean): number => (duplex ? Math.ceil(pages / 2)
 export function deriveProfile(
   evidence: Evidence,
   { copies, duplex }: TestPrint,
-): Counting | Exclude<CalibrationFailure, "lacks" | "passes-on"> {
+): CountingRule | Exclude<CalibrationFailure, "lacks" | "passes-on"> {
   if (evidence.final !== "completed") return "not-finished";
   const { impressions, sheets } = evidence;
   const hasAllSheets = sheets === copies * sheetsInCopy(duplex);
@@ -62,7 +62,8 @@ export function deriveProfile(
   const ofOneCopy = ways
     .filter(({ shows, counting }) => copies > 1 && shows === impressions && !(hasAllSheets && counting.inSheets))
     .map(
-      ({ counting }): Counting => (hasAllSheets ? { ...counting, perCopy: true, copiesProven: true } : { ...counting, singleCopies: true }),
+      ({ counting }): CountingRule =>
+        hasAllSheets ? { ...counting, perCopy: true, copiesProven: true } : { ...counting, singleCopies: true },
     );
   const [only, another] = [...ofAllCopies, ...ofOneCopy];
   if (only === undefined) return "counts-in-no-known-way";

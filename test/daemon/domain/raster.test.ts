@@ -18,7 +18,7 @@ const pwg = "image/pwg-raster";
 const pdf = "application/pdf";
 const longEdge = "two-sided-long-edge";
 
-/** As the former release recorded an inkjet: 99 copies, and nothing about single formats. */
+/** An older record of an inkjet: 99 copies, and nothing about single formats. */
 const inkjet: Capabilities = {
   makeModel: "",
   formats: [urf, "image/jpeg"],

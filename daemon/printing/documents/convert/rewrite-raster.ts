@@ -125,7 +125,7 @@ class PageWriter {
   }
 }
 
-/** For a grey job at a printer that takes RGB only. */
+/** Reads the pixels of a grey job for a printer that takes RGB only. */
 function createGrayAsRgbReader(page: RasterPage): (line: Uint8Array) => Uint8Array {
   const toGray = createPixelReader(page, 1);
   const toRgb = createPixelReader({ ...page, color: "gray", bits: 8, bytesPerSample: 1, unitBytes: 1, isInk: false }, 3);

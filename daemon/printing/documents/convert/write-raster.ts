@@ -10,7 +10,7 @@ export interface PageHeader {
   readonly width: number;
   readonly height: number;
   readonly dpi: number;
-  /** Of the paper, in points. */
+  /** Size of the paper, in points. */
   readonly size: PaperSize;
   readonly type: RasterType;
   readonly sides: Sides;
