@@ -25,7 +25,7 @@ const bySize = "5 a4, 2 colour a4, 3 a3, 1 colour a3";
 const byColor = "8 a4, 3 colour a4";
 const everything = `${bySize}; 4 scan; 3 fax; 6 fax in`;
 
-/** For each machine: the profile that is proposed, and what it makes of `pages`. Totals take the faxes that came in for copies. */
+/** Profile that is proposed for each machine, and what it makes of `pages`. Totals take the faxes that came in for copies. */
 const expected: Readonly<Record<keyof typeof layouts, readonly [profile: string, pages: string]>> = {
   kyocera: ["kyocera", everything],
   "kyocera-black": ["kyocera", "11 a4; 4 scan; 3 fax; 6 fax in"],
