@@ -8,6 +8,7 @@ import { addressOfDevice } from "../print-servers/device-address.ts";
 import { driverChanges } from "../print-servers/driverless.ts";
 import { driverTrials } from "../print-servers/driver-output.ts";
 import { formatsAt, ownAddressFor } from "../print-servers/queue-formats.ts";
+import { type ClassOutcome, readServer, redirectSelection, returnSelection } from "../print-servers/redirect-classes.ts";
 import { RedirectRecord } from "../print-servers/redirect-record.ts";
 import {
   type BoxQueues,
@@ -17,10 +18,8 @@ import {
   printsAtBox,
   type RedirectDeps,
   type RedirectOutcome,
-  redirectQueues,
   replaceDrivers,
   type ReturnOutcome,
-  returnQueues,
   type KeepReason,
 } from "../print-servers/redirect.ts";
 import { isFault } from "../runtime/faults.ts";
@@ -28,6 +27,7 @@ import { type Language, say } from "../words/index.ts";
 import { ProblemAnswer } from "./client.ts";
 import { type Cli, type Context, type Output, type RunCommand, Usage } from "./context.ts";
 import { withWords } from "./parsing.ts";
+import { describeClassOutcome, describeMembers, listedClass, withPools } from "./print-server-classes.ts";
 import { table } from "./table.ts";
 
 const modes = ["tracked", "direct", "pull"] as const;
@@ -81,9 +81,13 @@ const serverVerbs = (server: ReturnType<typeof withPlaces>, run: RunCommand, lan
           }),
       run((context, args) =>
         onServer(context, args, async (deps) => {
-          const queues = queuesNamed(context, await cupsQueues(deps.cups, deps.directory), args);
-          const box = await boxQueues(context, args);
-          return redirected(context, await redirectQueues(deps, box, queues, args));
+          const { queues, classes } = await readServer(deps);
+          const names = new Set(queuesNamed(context, [...queues, ...classes], args).map(({ name }) => name));
+          const isNamed = ({ name }: { readonly name: string }): boolean => names.has(name);
+          const box = withPools(context, await boxQueues(context, args));
+          const selection = { queues: queues.filter(isNamed), classes: classes.filter(isNamed) };
+          const outcomes = await redirectSelection({ ...deps, socket: args.socket }, box, selection, args);
+          return redirected(context, outcomes.queues, outcomes.classes);
         }),
       ),
     )
@@ -104,9 +108,9 @@ const serverVerbs = (server: ReturnType<typeof withPlaces>, run: RunCommand, lan
       (y) => chosen(y, language),
       run((context, args) =>
         onServer(context, args, async (deps) => {
-          const names = args.all ? [...deps.record.queues.keys()] : args.queue;
+          const names = args.all ? [...deps.record.classes.keys(), ...deps.record.queues.keys()] : args.queue;
           if (names.length === 0 && !args.all) throw new Usage(say(context.language, "cli.usage.print-server.names"));
-          return returned(context, await returnQueues(deps, boxRemovals(context), names, args));
+          return returned(context, await returnSelection(deps, boxRemovals(context), names, args));
         }),
       ),
     )
@@ -138,11 +142,11 @@ async function onServer(context: Context, { cups, socket }: ServerPaths, act: (d
   }
 }
 
-function queuesNamed(
+function queuesNamed<T extends { readonly name: string }>(
   { language }: Context,
-  there: readonly CupsQueue[],
+  there: readonly T[],
   { queue: names, all }: { readonly queue: readonly string[]; readonly all: boolean },
-): readonly CupsQueue[] {
+): readonly T[] {
   if (all) return there;
   if (names.length === 0) throw new Usage(say(language, "cli.usage.print-server.names"));
   const unknown = names.filter((name) => !there.some((queue) => queue.name === name));
@@ -221,13 +225,15 @@ function boxRemovals(context: Context): BoxRemovals {
   };
 }
 
-async function listed({ language }: Context, { cups, directory, drivers, record }: RedirectDeps): Promise<Output> {
+async function listed({ language }: Context, deps: RedirectDeps): Promise<Output> {
+  const { directory, drivers, record } = deps;
+  const server = await readServer(deps);
   const isRedirected = (queue: Pick<CupsQueue, "name" | "shown">): boolean => {
     const before = record.queues.get(queue.name);
     return before !== undefined && printsAtBox(queue, before);
   };
   const queues = await Promise.all(
-    (await cupsQueues(cups, directory)).map(async ({ device, ...queue }) => {
+    server.queues.map(async ({ device, ...queue }) => {
       const { writes } = await drivers.tryOut(join(directory, "ppd", `${queue.name}.ppd`));
       const address = addressOfDevice(device ?? "", writes);
       const why: KeepReason | undefined =
@@ -241,9 +247,18 @@ async function listed({ language }: Context, { cups, directory, drivers, record 
     if (queue.why !== undefined) return whyKept(language, queue.why, queue.name);
     return say(language, queue.isEstimated ? "print-server.ready.estimated" : "print-server.ready");
   };
-  const rows = queues.map((queue) => [queue.name, queue.shown, String(queue.jobs), result(queue)]);
+  const classes = server.classes.map((each) => listedClass(record, each));
+  const classResult = ({ members, redirected }: (typeof classes)[number]): string => {
+    if (redirected) return say(language, "print-server.pooled");
+    const isReady = members.every((member) => queues.some((queue) => queue.name === member && (queue.redirected || !queue.why)));
+    return say(language, isReady ? "print-server.ready.pool" : "print-server.why.member");
+  };
+  const rows = [
+    ...queues.map((queue) => [queue.name, queue.shown, String(queue.jobs), result(queue)]),
+    ...classes.map((each) => [each.name, describeMembers(language, each.members), String(each.jobs), classResult(each)]),
+  ];
   return {
-    value: { queues },
+    value: { queues, classes },
     lines: rows.length === 0 ? [say(language, "print-server.none")] : [...table(headOf(language), rows), ...howToCount(language, queues)],
   };
 }
@@ -283,8 +298,9 @@ const headOf = (language: Language): readonly string[] => [
   say(language, "print-server.head.result"),
 ];
 
-function redirected({ language }: Context, queues: readonly RedirectOutcome[]): Output {
-  const done = queues.filter((queue) => "to" in queue).length;
+function redirected({ language }: Context, queues: readonly RedirectOutcome[], classes: readonly ClassOutcome[]): Output {
+  const all = [...queues, ...classes];
+  const done = all.filter((queue) => "to" in queue).length;
   const result = (queue: RedirectOutcome): string => {
     if ("refused" in queue) return say(language, "print-server.refused", { why: queue.refused });
     if ("why" in queue) return whyKept(language, queue.why, queue.name);
@@ -295,16 +311,19 @@ function redirected({ language }: Context, queues: readonly RedirectOutcome[]): 
   };
   const [queue = "", device = "", , last = ""] = headOf(language);
   return {
-    value: { queues },
+    value: { queues: all },
     lines: [
       ...table(
         [queue, device, last],
-        queues.map((each) => [each.name, each.shown, result(each)]),
+        [
+          ...queues.map((each) => [each.name, each.shown, result(each)]),
+          ...classes.map((each) => [each.name, describeMembers(language, each.members), describeClassOutcome(language, each)]),
+        ],
       ),
-      say(language, "print-server.redirect.done", { n: done, all: queues.length }),
+      say(language, "print-server.redirect.done", { n: done, all: all.length }),
       ...howToCount(language, queues),
     ],
-    ...(done === 0 && queues.length > 0 ? { code: 1 as const } : {}),
+    ...(done === 0 && all.length > 0 ? { code: 1 as const } : {}),
   };
 }
 

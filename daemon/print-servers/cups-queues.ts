@@ -26,15 +26,18 @@ const addModifyPrinter = 0x4003;
 
 const asked = keyword(
   "requested-attributes",
-  ...(["printer-name", "device-uri", "printer-info", "printer-location", "queued-job-count", "printer-state"] as const),
+  ...(["printer-name", "printer-type", "device-uri", "printer-info", "printer-location", "queued-job-count", "printer-state"] as const),
 );
 
-/** Lists the server's queues by name. Classes of queues are left out: they print through their members. */
+/** Says whether these attributes are a class's. CUPS lists classes among its queues, with the device `file:///dev/null`. */
+export const isClass = (group: Group): boolean => ((numberOf(group, "printer-type") ?? 0) & 1) === 1;
+
+/** Lists the server's queues by name, without its classes. */
 export async function cupsQueues(cups: CupsCall, directory: string): Promise<readonly CupsQueue[]> {
   const [groups, text] = [await cups(operations.cupsGetPrinters, [asked]), await readFile(join(directory, "printers.conf"), "utf8")];
   const devices = devicesIn(text);
   return groups
-    .filter(({ tag }) => tag === tags.printer)
+    .filter((group) => group.tag === tags.printer && !isClass(group))
     .flatMap((group) => queueIn(group, devices))
     .toSorted((a, b) => a.name.localeCompare(b.name, "en", { numeric: true }));
 }
@@ -68,7 +71,7 @@ export function devicesIn(text: string): ReadonlyMap<string, string> {
   return devices;
 }
 
-const queueUri = (name: string) => uri("printer-uri", `ipp://localhost/printers/${encodeURIComponent(name)}`);
+export const queueUri = (name: string) => uri("printer-uri", `ipp://localhost/printers/${encodeURIComponent(name)}`);
 
 /** Changes the device of a queue and nothing else. A job that is printing begins again at the new one. */
 export async function setDevice(cups: CupsCall, name: string, device: string): Promise<void> {

@@ -240,7 +240,7 @@ async function resume({ cups, record }: RedirectDeps, name: string): Promise<voi
 
 const isSilent = (error: unknown): boolean => error instanceof CupsRefused && !error.isAnswer;
 
-function problemOf(error: unknown): { readonly why: "cups-silent" | "box-silent" } | { readonly refused: string } {
+export function problemOf(error: unknown): { readonly why: "cups-silent" | "box-silent" } | { readonly refused: string } {
   if (isSilent(error)) return { why: "cups-silent" };
   if (isFault(error)) return { why: "box-silent" };
   return { refused: error instanceof Error ? error.message : String(error) };
@@ -349,7 +349,7 @@ export async function replaceDrivers(
 }
 
 /** Names at a box have letters, digits, dots, dashes and underscores. */
-const nameFor = (name: string): string =>
+export const nameFor = (name: string): string =>
   name
     .normalize("NFD")
     .replaceAll(/\p{M}+/gu, "")

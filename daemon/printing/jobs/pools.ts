@@ -49,10 +49,14 @@ export class Pools {
     // The release tells why, and records it.
     if (able.length === 0 && first) return this.#deps.releases.release({ job: job.id, printer: first, ticket: job.ticket, by });
     const offers = able.filter(({ printer }) => !avoid.includes(printer));
+    // A printer may have been mended since it was last asked. One that was silent is waited for only where no other works.
+    const stopped = offers.map(({ printer }) => printer).filter((printer) => !this.#works(printer));
+    const answering = stopped.filter((printer) => this.#deps.monitor.condition(printer).state !== "unreachable");
+    const polls = stopped.map((printer) => this.#poll(printer));
+    await Promise.all(answering.map((printer) => this.#poll(printer)));
     const outcome = await this.#releaseAtBest(request, offers);
     if (outcome) return outcome;
-    // One of them may have been mended since it was last asked.
-    await Promise.all(offers.map(({ printer }) => this.#poll(printer)));
+    await Promise.all(polls);
     return (await this.#releaseAtBest(request, offers)) ?? refuse("pool-stopped", { name: queue.title ?? queue.name });
   }
 

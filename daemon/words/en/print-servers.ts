@@ -55,6 +55,12 @@ export const printServers = {
   "print-server.why.changed": "Unchanged: it has another printer now",
   "print-server.why.not-redirected": "Unchanged: it doesn't print through the box",
   "print-server.refused": "Unchanged: {why}",
+  "print-server.class": "class of {members}",
+  "print-server.ready.pool": "Can become a pool at the box",
+  "print-server.pooled": "Prints through the box, as a pool",
+  "print-server.pooled.driver": "Prints through the box, as a pool, with the driver and the defaults of {member}",
+  "print-server.why.member": "Unchanged: one of its queues can't print through the box",
+  "print-server.why.drivers": "Unchanged: its queues have drivers or codes that can't stand in for each other",
 
   "admin.page.print-servers": "Print servers",
   "print-servers.hint": "Have the queues of a server you already use print through the box.",

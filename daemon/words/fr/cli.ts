@@ -57,7 +57,7 @@ export const cli: Translation<typeof source> = {
   "cli.option.accounting": "Marque d'une imprimante qui exige un code à chaque impression. Le code est demandé",
   "cli.option.price": "Le profil de prix",
   "cli.option.printer": "L'imprimante",
-  "cli.option.queue-printers": "L'imprimante ; plusieurs, avec des virgules, font un groupe",
+  "cli.option.queue-printers": "L'imprimante ; plusieurs, avec des virgules, font un pool",
   "cli.option.direct": "Imprime tout de suite",
   "cli.option.tracked": "Imprime tout de suite, jamais refusée",
   "cli.option.pull": "Demande une carte à l'une de ces imprimantes, séparées par des virgules",

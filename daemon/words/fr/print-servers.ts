@@ -58,6 +58,12 @@ export const printServers: Translation<typeof english> = {
   "print-server.why.changed": "Inchangée : elle a une autre imprimante maintenant",
   "print-server.why.not-redirected": "Inchangée : elle ne passe pas par le boîtier",
   "print-server.refused": "Inchangée : {why}",
+  "print-server.class": "classe de {members}",
+  "print-server.ready.pool": "Peut devenir un pool d'imprimantes du boîtier",
+  "print-server.pooled": "Passe par le boîtier, en pool d'imprimantes",
+  "print-server.pooled.driver": "Passe par le boîtier, en pool d'imprimantes, avec le pilote et les réglages de {member}",
+  "print-server.why.member": "Inchangée : une de ses files ne peut pas passer par le boîtier",
+  "print-server.why.drivers": "Inchangée : les pilotes ou les codes de ses files ne sont pas interchangeables",
 
   "admin.page.print-servers": "Serveurs d'impression",
   "print-servers.hint": "Faites passer par le boîtier les files d'un serveur déjà en place.",

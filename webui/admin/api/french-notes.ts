@@ -104,7 +104,7 @@ export const frenchNotes: Readonly<Record<string, string>> = {
   "it prints confidential documents": "elle imprime les documents confidentiels",
   "code that it wants with each job; with `payers`, people's jobs carry their copier code. No answer tells a code":
     "code qu'elle exige avec chaque impression ; avec `payers`, celles des personnes portent leur code de copieur. Aucune réponse ne donne un code",
-  "several make a direct or tracked queue a pool": "plusieurs font d'une file directe ou suivie un groupe d'imprimantes",
+  "several make a direct or tracked queue a pool": "plusieurs font d'une file directe ou enregistrée un pool d'imprimantes",
   "a card prints nothing here without its owner's PIN or password":
     "une carte n'y imprime rien sans le PIN ou le mot de passe de son propriétaire",
   "`host:port` of a reader on the network": "`hôte:port` d'un lecteur sur le réseau",

@@ -1,0 +1,116 @@
+// A class of a real CUPS server becomes a pool at the box under its own name, and gets its members back.
+import assert from "node:assert/strict";
+import { execFile } from "node:child_process";
+import { readFile, writeFile } from "node:fs/promises";
+import { type TestContext, test } from "node:test";
+import { promisify } from "node:util";
+import { keyword } from "../../daemon/ipp/protocol/build.ts";
+import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { quoinHere } from "../daemon/cli/quoin.ts";
+import { savedQueues, startPrintServer, withoutPrints, withoutTimes } from "../fakes/cups-server.ts";
+import { noCupsd } from "../fakes/cupsd.ts";
+import { startFakePrinter } from "../fakes/printer.ts";
+import { type TestBox, until } from "./box-process.ts";
+import { type Hall, hall, ownHall, printed } from "./hall.ts";
+
+const skip = noCupsd();
+const model = "lsb/usr/cupsfilters/Generic-PDF_Printer-PDF.ppd";
+
+/** The class `floor` of the queues `east` and `west`, and the class `mixed` of `east` and a printer on a cable. */
+async function startSite(t: TestContext, { box, printer: east }: Hall) {
+  const west = await startFakePrinter();
+  const server = await startPrintServer([
+    { name: "east", device: `${east.uri}/east`, model },
+    { name: "west", device: west.uri, model },
+    { name: "desk", device: "usb://HP/LaserJet?serial=1" },
+  ]);
+  t.after(() => Promise.all([server.close(), west.close()]));
+  const cups = async (program: string, ...args: string[]) =>
+    (await promisify(execFile)(program, ["-h", server.at("socket"), ...args])).stdout;
+  for (const member of ["east", "west"]) await cups("lpadmin", "-p", member, "-c", "floor");
+  for (const member of ["desk", "east"]) await cups("lpadmin", "-p", member, "-c", "mixed");
+  await cups("lpadmin", "-p", "floor", "-E", "-D", "First floor", "-u", "allow:amelie");
+  await writeFile(server.at("essay.pdf"), testDocument("Essay"));
+  const places = ["--cups", server.at("etc"), "--socket", server.at("socket"), "--data", box.data];
+  return {
+    west,
+    server,
+    cups,
+    quoin: (...args: string[]) => quoinHere(["print-server", ...args, ...places]),
+    lp: (queue: string, title: string, user = "amelie") => cups("lp", "-U", user, "-d", queue, "-t", title, server.at("essay.pdf")),
+    /** Its files, but for the number that the next queue would get. */
+    saved: async () => {
+      const queues = (await savedQueues(server)).replace(/^NextPrinterId.*$/m, "");
+      return withoutPrints(queues + withoutTimes(await readFile(server.at("etc/classes.conf"), "utf8")));
+    },
+  };
+}
+
+const namesAt = async (box: TestBox): Promise<readonly string[]> => {
+  const { queues } = await box.client.call("GET /api/v1/queues", {});
+  const { printers } = await box.client.call("GET /api/v1/printers", {});
+  return [...queues, ...printers].map(({ name }) => name);
+};
+
+test("a class prints round a printer without paper, for the same people, and gets its members back", { skip }, async (t) => {
+  const place = await hall(t);
+  const { box, printer: east } = place;
+  const { west, server, cups, quoin, lp, saved } = await startSite(t, place);
+  const before = await saved();
+  assert.match(
+    (await quoin("list")).stdout,
+    /^floor +class of east, west +0 +Can become a pool.*\nmixed +class of desk, east +0 +Unchanged/m,
+  );
+
+  const mixed = await quoin("redirect", "mixed");
+  assert.deepEqual([mixed.code, await namesAt(box)], [1, ["school", "hall"]], mixed.stdout);
+
+  await cups("lp", "-U", "amelie", "-d", "floor", "-H", "hold", server.at("essay.pdf"));
+  for (const _ of ["first", "second"])
+    assert.match((await quoin("redirect", "floor", "--mode", "direct", "--trust")).stdout, /^floor .* as a pool\n3 of 3/m);
+  assert.doesNotMatch((await quoin("list")).stdout, /floor-quoin/);
+  east.say([keyword("printer-state-reasons", "media-empty-error")], Number.POSITIVE_INFINITY);
+  await cups("lp", "-U", "amelie", "-i", "floor-1", "-H", "resume");
+  const [row] = await printed(box);
+  assert.deepEqual([row?.queue, row?.printer, row?.login, row?.charged, east.jobs.length], ["floor", "west", "amelie", 3000, 0]);
+  await assert.rejects(lp("floor", "Not allowed", "bob"));
+  await assert.rejects(lp("floor-quoin", "Round the class", "bob"));
+  const pool = (await box.client.call("GET /api/v1/queues", {})).queues.find(({ name }) => name === "floor");
+  assert.deepEqual([pool?.title, pool?.mode, pool?.driver?.printers], ["First floor", "direct", ["east", "west"]]);
+
+  // A jam at one printer does not keep the class from the other.
+  west.jam(1);
+  await lp("floor", "Jammed");
+  await until("the jam", async () => west.paper.length === 4 || undefined);
+  east.say([], 0);
+  await lp("floor", "Beside the jam");
+  assert.equal((await printed(box, 2)).at(-1)?.printer, "east");
+  west.resume();
+  await printed(box, 3);
+
+  assert.match((await quoin("undo", "floor")).stdout, /^3 of 3/m);
+  assert.equal(await saved(), before);
+  assert.deepEqual(await namesAt(box), ["school", "hall"]);
+});
+
+test("a class that was stopped half-way is finished by a second run, and goes back with its job while the box is off", {
+  skip,
+}, async (t) => {
+  const place = await ownHall(t);
+  const { west, cups, quoin, lp, saved } = await startSite(t, place);
+  const before = await saved();
+  await quoin("redirect", "floor");
+  // As after a stop between the new queue and the change of members.
+  for (const member of ["east", "west"]) await cups("lpadmin", "-p", member, "-c", "floor");
+  await cups("lpadmin", "-p", "floor-quoin", "-r", "floor");
+  await quoin("redirect", "floor");
+  assert.match(await cups("lpstat", "-c", "floor"), /:\n\tfloor-quoin\n$/);
+
+  await place.box.kill();
+  await lp("floor", "For a box that is off");
+  await until("CUPS to try the box", async () => /now printing/.test(await cups("lpstat", "-p", "floor-quoin")) || undefined);
+  const returned = await quoin("undo", "--all");
+  assert.equal(returned.code, 0, returned.stdout);
+  await until("the job at a printer", async () => place.printer.documents.length + west.documents.length === 1 || undefined);
+  assert.equal(await saved(), before);
+});
