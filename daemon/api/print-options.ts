@@ -1,10 +1,16 @@
 // Print options in the API: those of a printer, those to choose from for a waiting job, and a change of them.
 import type { Ticket } from "../domain/document.ts";
 import type { Job } from "../domain/job.ts";
-import { optionChoices, optionNames, type OptionValues, valuesOffered, withOptionValues } from "../domain/option-choices.ts";
+import {
+  checkOptionValues,
+  optionChoices,
+  optionNames,
+  type OptionValues,
+  valuesOffered,
+  withOptionValues,
+} from "../domain/option-choices.ts";
 import type { Capabilities } from "../domain/printing.ts";
 import type { Refusal } from "../domain/refusal.ts";
-import { checkOptionValues } from "../state/decide/print-options.ts";
 import type { OptionChoiceView } from "./contract/print-options.ts";
 import type { PrinterView } from "./contract/printing.ts";
 import type { Deps } from "./deps.ts";

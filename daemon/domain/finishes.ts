@@ -1,4 +1,4 @@
-// What a finisher does to a copy: staples, holes, folds and the like, named by IPP's keywords (PWG 5100.1).
+// Operations of a finisher on a copy: staples, holes, folds and the like, named by IPP's keywords (PWG 5100.1).
 
 /** Each finish with its number in IPP's `finishings`. */
 export const finishNumbers = {

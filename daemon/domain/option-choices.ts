@@ -2,6 +2,7 @@
 // these names, so that an option is added in one place.
 import { allFinishes, type Finish, type FinishKind, finishesOf, finishKinds, kindOfFinish, withFinishes } from "./finishes.ts";
 import { finishesAt, type OptionCapabilities, plainPaper, type PrintOptions } from "./print-options.ts";
+import { type Refusal, refuse } from "./refusal.ts";
 
 const fieldNames = ["paperType", "tray", "outputBin", "orientation", "scaling"] as const;
 
@@ -32,7 +33,7 @@ export function optionValue(ticket: PrintOptions, name: OptionName): string {
   return value ?? unsetValue(name);
 }
 
-/** Returns the ticket with these values. Check them first with {@link findUnavailable}. */
+/** Returns the ticket with these values. Check them first with {@link checkOptionValues}. */
 export function withOptionValues<T extends PrintOptions>(ticket: T, values: OptionValues): T {
   const changed = { ...ticket } as Record<string, unknown>;
   for (const name of fieldNames) {
@@ -72,15 +73,13 @@ export function optionChoices(ticket: PrintOptions, printers: readonly OptionCap
   });
 }
 
-/** Finds the first of `values` that none of these printers has, and lists the values that they do have. */
-export function findUnavailable(
-  values: OptionValues,
-  printers: readonly OptionCapabilities[],
-): { readonly name: OptionName; readonly available: readonly string[] } | undefined {
+/** Refuses the first of `values` that none of these printers has, and names the values that they do have. */
+export function checkOptionValues(values: OptionValues, printers: readonly OptionCapabilities[]): Refusal | undefined {
   for (const name of optionNames) {
     const value = values[name];
     const available = [unsetValue(name), ...valuesOffered(printers, name)];
-    if (value !== undefined && !available.includes(value) && !(name === "paperType" && value === plainPaper)) return { name, available };
+    if (value !== undefined && !available.includes(value) && !(name === "paperType" && value === plainPaper))
+      return refuse("bad-input", { field: name, detail: "options", options: available.join(", ") });
   }
   return undefined;
 }

@@ -339,19 +339,25 @@ export function leftOut(
   return [
     ...(color ? (["color"] as const) : []),
     ...paperLeftOut(ticket.media, wanted, instead.media),
-    ...layoutLeftOut(ticket, facts, able, format),
+    ...layoutLeftOut(instead, facts, able, format),
   ];
 }
 
+/** `ticket`: with the paper that the printer is told. */
 function layoutLeftOut(ticket: Ticket, facts: PackedFacts, able: Capabilities, format: DocumentFormat): readonly OmittedOption[] {
   const { orientation = "portrait", scaling = "auto-fit" } = ticket;
-  // The client has turned and scaled the pages of a raster already. Pages that the box draws are fitted, and not turned.
-  const isRaster = format === "image/urf" || format === "image/pwg-raster";
+  const rasters: readonly string[] = ["image/urf", "image/pwg-raster"];
+  // The client has turned and scaled the pages of a raster already.
+  const isRaster = rasters.includes(format);
+  // Pages that the box draws for a printer are not turned, and are fitted where they are not of the paper's size.
   const isDrawnThere = able.formats.includes(printedAs(format)) || able.formats.includes("application/pdf");
+  const hasPaperSize = pagesOf(facts, ticket).every(({ size }) => size !== "other" && size === (mediaSize(ticket.media) ?? size));
   const turns = orientation === "portrait" || (isDrawnThere && able.orientations?.includes(orientation));
-  const scales = scaling === "auto-fit" || (isDrawnThere ? able.scalings?.includes(scaling) : scaling === "fit");
-  const collates =
-    ticket.uncollated || !hasOrderOfCopies(ticket, facts) || able.copies === 1 || (able.collations?.includes("collated") ?? true);
+  const scales = scaling === "auto-fit" || (isDrawnThere ? able.scalings?.includes(scaling) : scaling === "fit" || hasPaperSize);
+  // The box makes the copies of a raster itself, one after the other.
+  const getsRaster = isRaster || (!isDrawnThere && able.formats.some((each) => rasters.includes(each)));
+  const makesCopies = able.copies > 1 && !getsRaster && hasOrderOfCopies(ticket, facts);
+  const collates = !makesCopies || ticket.uncollated || (able.collations?.includes("collated") ?? true);
   return [
     ...(isRaster || turns ? [] : (["orientation"] as const)),
     ...(isRaster || scales ? [] : (["scaling"] as const)),

@@ -35,13 +35,8 @@ export function keysLine(screen: Screen, reader: Viewer): string {
     case "list":
       if (screen.jobs === 0) return say(language, "keys.list.none");
       return say(language, screen.pages > 1 ? "keys.list.more" : screen.chosen > 0 ? "keys.list.chosen" : "keys.list");
-    case "job": {
-      const { price: total, impressions: n } = screen.row;
-      const ready = total !== undefined && n !== undefined && screen.missing === undefined;
-      if (screen.row.lock) return say(language, "keys.locked");
-      if (screen.missing !== undefined && screen.cards) return byCard(screen.missing, reader);
-      return ready ? say(language, "keys.print", { n, total: price(reader, total) }) : say(language, "keys.back");
-    }
+    case "job":
+      return jobKeys(screen, reader);
     case "copies":
     case "pages":
       return say(language, "keys.copies");
@@ -73,6 +68,15 @@ export function keysLine(screen: Screen, reader: Viewer): string {
     default:
       return unreachable(screen);
   }
+}
+
+function jobKeys({ row, missing, cards }: ScreenOf<"job">, reader: Viewer): string {
+  const { language } = reader;
+  const { price: total, impressions: n } = row;
+  if (row.lock) return say(language, "keys.locked");
+  if (missing !== undefined && cards) return byCard(missing, reader);
+  const ready = total !== undefined && n !== undefined && missing === undefined;
+  return ready ? say(language, "keys.print", { n, total: price(reader, total) }) : say(language, "keys.back");
 }
 
 function activityKeys({ copies, total = 0 }: ScreenOf<"question">, { language }: Viewer): string {

@@ -7,8 +7,8 @@ import { useAct } from "../shared/act.ts";
 import { ask } from "../shared/api.ts";
 import { Copied } from "../shared/copied.tsx";
 import { defined } from "../shared/defined.ts";
-import { useWords } from "../shared/words.tsx";
-import { ToldOrConflict } from "./conflict.tsx";
+import { useWords, type Words } from "../shared/words.tsx";
+import { type Field, ToldOrConflict } from "./conflict.tsx";
 import { Advanced } from "./advanced.tsx";
 import { TitledNameInput, TitleInput, titleOf } from "./name-input.tsx";
 import { PrintersSelect } from "./printers-select.tsx";
@@ -124,23 +124,7 @@ export function QueueForm({ queue, first = false, done, anew }: Props) {
         {queue && <Standing closed={closed} setClosed={setClosed} paused={paused} setPaused={setPaused} />}
         <ToldOrConflict
           error={error}
-          fields={[
-            { label: say("admin.queue.mode"), mine: say(`mode.${mode}`), theirs: queue ? say(`mode.${queue.mode}`) : "" },
-            {
-              label: say("queue.release"),
-              mine: say(`queue.release.${release}`),
-              theirs: queue ? say(`queue.release.${queue.release}`) : "",
-            },
-            { label: say("admin.page.printers"), mine: printers.join(", "), theirs: queue?.printers.join(", ") ?? "" },
-            { label: say("queue.who"), mine: say(`queue.who.${least}`), theirs: queue ? say(`queue.who.${queue.least}`) : "" },
-            { label: say("queue.trusted"), mine: trustedComputers.join(", "), theirs: queue?.trustedComputers.join(", ") ?? "" },
-            { label: say("place.title"), mine: naming.title, theirs: queue?.title ?? "" },
-            {
-              label: say("admin.queue.defaults"),
-              mine: describeDefaults(words, defaults),
-              theirs: describeDefaults(words, queue?.defaults),
-            },
-          ]}
+          fields={compareQueues(words, { mode, release, printers, least, trustedComputers, title: naming.title, defaults }, queue)}
           keep={() => queue && mutate(queue.version)}
           take={() => anew?.()}
         />
@@ -153,6 +137,27 @@ export function QueueForm({ queue, first = false, done, anew }: Props) {
       </Stack>
     </form>
   );
+}
+
+type ComparedQueue = Pick<QueueView, "mode" | "release" | "printers" | "least" | "trustedComputers" | "title" | "defaults">;
+
+/** Lists the form's values beside those that the box has by now. */
+function compareQueues(words: Words, mine: ComparedQueue, theirs: ComparedQueue | undefined): Field[] {
+  const { say } = words;
+  const field = (label: string, show: (queue: ComparedQueue) => string): Field => ({
+    label,
+    mine: show(mine),
+    theirs: theirs ? show(theirs) : "",
+  });
+  return [
+    field(say("admin.queue.mode"), ({ mode }) => say(`mode.${mode}`)),
+    field(say("queue.release"), ({ release }) => say(`queue.release.${release}`)),
+    field(say("admin.page.printers"), ({ printers }) => printers.join(", ")),
+    field(say("queue.who"), ({ least }) => say(`queue.who.${least}`)),
+    field(say("queue.trusted"), ({ trustedComputers }) => trustedComputers.join(", ")),
+    field(say("place.title"), ({ title = "" }) => title),
+    field(say("admin.queue.defaults"), ({ defaults }) => describeDefaults(words, defaults)),
+  ];
 }
 
 interface QueueStateProps {

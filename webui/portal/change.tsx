@@ -48,17 +48,7 @@ export function Change({ job }: { readonly job: MyJobView }) {
           onBlur={() => setTyped(undefined)}
         />
         {job.colored && <Ink job={job} choose={(color) => mutate({ color })} />}
-        <Choice
-          label={say("portal.sides")}
-          value={job.sides}
-          disabled={job.layout === "booklet"}
-          options={{
-            "one-sided": say("portal.one-sided"),
-            "two-sided-long-edge": say("portal.two-sided"),
-            "two-sided-short-edge": say("portal.two-sided-short"),
-          }}
-          choose={(sides) => mutate({ sides })}
-        />
+        <Sides job={job} choose={(sides) => mutate({ sides })} />
         {(job.documentPages ?? 1) > 1 && (
           <Choice
             label={say("ticket.layout")}
@@ -81,6 +71,16 @@ export function Change({ job }: { readonly job: MyJobView }) {
       <ProblemNotice error={error} />
     </Stack>
   );
+}
+
+function Sides({ job, choose }: { readonly job: MyJobView; readonly choose: (sides: MyJobView["sides"]) => void }) {
+  const { say } = useWords();
+  const options = {
+    "one-sided": say("portal.one-sided"),
+    "two-sided-long-edge": say("portal.two-sided"),
+    "two-sided-short-edge": say("portal.two-sided-short"),
+  };
+  return <Choice label={say("portal.sides")} value={job.sides} disabled={job.layout === "booklet"} options={options} choose={choose} />;
 }
 
 function Finishing({ job, choose }: { readonly job: MyJobView; readonly choose: (finishing: MyJobView["finishing"]) => void }) {

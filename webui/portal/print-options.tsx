@@ -30,7 +30,7 @@ export function PrintOptions({ job, onChange }: Props) {
   return (
     <>
       <Button
-        variant="default"
+        variant="light"
         justify="space-between"
         rightSection={<Chevron aria-hidden />}
         aria-expanded={isOpen}

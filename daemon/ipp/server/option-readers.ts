@@ -9,7 +9,7 @@ import { mediaBySize } from "../protocol/media.ts";
 import { type Attribute, tags, type Value } from "../protocol/message.ts";
 import type { QueueOffer } from "./queue-offer.ts";
 
-/** What an attribute changes. `rest`: the values of it that cannot be had, where others can. */
+/** The change that an attribute makes to a ticket. `rest`: the values of it that cannot be had, where others can. */
 export interface OptionChange {
   readonly ticket?: Partial<Ticket>;
   readonly options?: OptionValues;

@@ -1,8 +1,8 @@
 // Checks of print options: those of a job's ticket, and a queue's defaults.
 import type { Ticket } from "../../domain/document.ts";
 import { areCompatible, bindsSheets, finishesOf } from "../../domain/finishes.ts";
-import { findUnavailable, hasExactOptions, type OptionValues } from "../../domain/option-choices.ts";
-import { type Capabilities, neverAsked, type Queue } from "../../domain/printing.ts";
+import { checkOptionValues, hasExactOptions } from "../../domain/option-choices.ts";
+import { neverAsked, type Queue } from "../../domain/printing.ts";
 import { defaultTicket } from "../../domain/queue-defaults.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { keys } from "../keys.ts";
@@ -20,12 +20,6 @@ export function checkOptionConflicts(ticket: Ticket): Refusal | undefined {
 /** Refuses options that a box of an earlier release would drop when it prints the job. */
 export const checkOptionsLevel = (view: Pick<View, "get">, ticket: Ticket): Refusal | undefined =>
   hasExactOptions(ticket) && levelOf(view.get(keys.meta)) < printOptionsFrom ? refuse("upgrade-under-way") : undefined;
-
-/** Refuses a value that none of these printers has, and names the values that they do have. */
-export function checkOptionValues(values: OptionValues, printers: readonly Capabilities[]): Refusal | undefined {
-  const unavailable = findUnavailable(values, printers);
-  return unavailable && refuse("bad-input", { field: unavailable.name, detail: "options", options: unavailable.available.join(", ") });
-}
 
 /** Refuses defaults that no printer of the queue has. Unchanged defaults on unchanged printers pass, whatever the printers report by now. */
 export function checkQueueDefaults(view: View, queue: Queue, before: Queue | undefined): Refusal | undefined {

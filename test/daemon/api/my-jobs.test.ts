@@ -4,6 +4,7 @@ import { test } from "node:test";
 import { pack } from "../../../daemon/domain/document.ts";
 import type { PriceName, PrinterName, UserId } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
+import { neverAsked } from "../../../daemon/domain/printing.ts";
 import type { User } from "../../../daemon/domain/user.ts";
 import { ask, browser, furnished, type ServedBox } from "./asking.ts";
 
@@ -246,6 +247,27 @@ test("a staple is offered where a printer of the queue has a stapler, priced by 
     "what can no longer be had can be taken back",
   );
   assert.equal((await change({ finishing: "none" })).places[0].price, 2 * price);
+});
+
+test("a job's options are those of its queue's printers; a change is priced, and a value that none has is refused", async () => {
+  await using it = await furnished();
+  const ann = await browser(it, "ann");
+  const job = it.box.hold("Essay", userOf(it, "ann"));
+  const by = { kind: "box", name: "test" } as const;
+  const capabilities = { ...neverAsked, trays: ["main"], paperTypes: ["stationery", "cardstock"], finishes: ["fold-half"] as const };
+  it.box.world.must({ name: "report-printer", by, printer: "hall" as PrinterName, capabilities });
+  it.box.world.must({ name: "set-price", by, profile: { name: "default" as PriceName, finishes: { fold: money(300) } } });
+  const change = (options: object) => ask(ann, "PATCH", `/api/v1/me/jobs/${job.id}`, { body: { options } });
+  const plain = (await change({})).json;
+  assert.deepEqual(plain.options, [
+    { name: "paperType", value: "auto", values: ["auto", "cardstock"] },
+    { name: "fold", value: "none", values: ["none", "fold-half"] },
+  ]);
+  assert.equal((await change({ fold: "fold-half" })).json.price, plain.price + 300);
+  for (const wrong of [{ fold: "fold-z" }, { tray: "tray-2" }, { glitter: "gold" }, { paperType: "a\r\n@PJL" }])
+    assert.equal((await change(wrong)).status, 400, JSON.stringify(wrong));
+  assert.equal((await change({ paperType: "cardstock" })).json.price, plain.price + 300, "the fold stays");
+  assert.equal((await change({ fold: "none" })).json.price, plain.price);
 });
 
 test("what I type on my page counts until I sign out there", async () => {

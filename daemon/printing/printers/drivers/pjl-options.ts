@@ -5,10 +5,10 @@ import { type Finish, finishesOf, resolveFinish } from "../../../domain/finishes
 import { isOptionName, type OptionCapabilities, type Orientation, type PrintOptions } from "../../../domain/print-options.ts";
 import type { PjlEntries } from "./pjl-answers.ts";
 
-/** For each value of an option, by IPP's keyword, the `VARIABLE=VALUE` that selects it. */
+/** The `VARIABLE=VALUE` that selects each value of an option, by IPP's keyword. */
 type Assignments = ReadonlyMap<string, string>;
 
-/** How a printer is told each of its options. */
+/** The assignments for all options of a printer. */
 export interface PjlOptions {
   readonly trays: Assignments;
   readonly paperTypes: Assignments;
