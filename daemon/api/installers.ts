@@ -3,8 +3,10 @@
 import { createHash } from "node:crypto";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { type Authority, printerProfile } from "../certificates/profile.ts";
+import { defined } from "../domain/defined.ts";
 import type { QueueName } from "../domain/ids.ts";
 import { personalName } from "../domain/printing.ts";
+import type { QueueDefaults } from "../domain/queue-defaults.ts";
 import { chromeosPolicy } from "../installers/chromeos-policy.ts";
 import { powershellScript } from "../installers/powershell-script.ts";
 import { shellScript } from "../installers/shell-script.ts";
@@ -22,6 +24,7 @@ interface InstalledQueue {
   /** Certificate of the box's authority, where the box vouches for itself; with it a managed device is asked nothing. */
   readonly authority: (Authority & { readonly pem: string }) | undefined;
   readonly language: Language;
+  readonly defaults: QueueDefaults | undefined;
 }
 
 interface InstallerFile {
@@ -29,9 +32,10 @@ interface InstallerFile {
   readonly of: (installed: InstalledQueue) => string;
 }
 
-const scriptOf = ({ name, uri, language }: InstalledQueue) => ({
+const scriptOf = ({ name, uri, language, defaults }: InstalledQueue) => ({
   name,
   uri,
+  ...defined({ sides: defaults?.sides }),
   sentences: { added: fill(language, "adding.script.added", { name }), missing: say(language, "adding.script.missing") },
 });
 
@@ -75,7 +79,8 @@ export function addInstallers(app: FastifyInstance, deps: Deps, languageFor: (re
     const uri = reachedBy(request, await personalUri(deps, queue as QueueName, token));
     const hex = Buffer.from(hash, "base64url").toString("hex");
     const name = personalName(queue, user.login);
-    const text = offered.of({ name, uri, hex, authority: authorityOf(deps), language: languageFor(request) });
+    const defaults = deps.accounting.ask({ name: "queue", queue: queue as QueueName })?.defaults;
+    const text = offered.of({ name, uri, hex, defaults, authority: authorityOf(deps), language: languageFor(request) });
     return reply.type(offered.type).headers(kept(file)).send(text);
   });
 
@@ -87,7 +92,7 @@ export function addInstallers(app: FastifyInstance, deps: Deps, languageFor: (re
     const { ipp, ipps } = await deps.status();
     const uri = reachedBy(request, printAddress(ipps ?? ipp, name), deps.certificates.publicName);
     const hex = createHash("sha256").update(`${deps.box} ${name}`).digest("hex");
-    const text = offered.of({ name, uri, hex, authority: authorityOf(deps), language: languageFor(request) });
+    const text = offered.of({ name, uri, hex, defaults: queue.defaults, authority: authorityOf(deps), language: languageFor(request) });
     return reply.type(offered.type).headers(kept(file)).send(text);
   });
 }

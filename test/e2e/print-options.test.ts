@@ -9,6 +9,8 @@ import { type TestContext, test } from "node:test";
 import { promisify } from "node:util";
 import { money } from "../../daemon/domain/money.ts";
 import { testDocument } from "../../daemon/printing/printers/calibration.ts";
+import { startCupsServer, untilRuns } from "../fakes/cups-server.ts";
+import { noCupsd } from "../fakes/cupsd.ts";
 import { finisherAttributes, type Ippeveprinter, noIppeveprinter, startIppeveprinter } from "../fakes/ippeveprinter.ts";
 import { needs } from "../setup/tools.ts";
 import { furnish, printJob, removeDirectory, type TestBox } from "./box-process.ts";
@@ -116,6 +118,41 @@ test("ipptool asks for letterhead from tray 2, two staples left, folded: the pri
   );
   // Six black sides on four sheets of letterhead, in two copies that are stapled and folded.
   assert.equal((await person(box)).balance, money(50_000 - (6 * 500 + 4 * 400 + 2 * 200 + 2 * 300)));
+});
+
+test("CUPS, set up by the box's script, starts from a queue's defaults, and what `lp` chooses reaches the printer", {
+  skip: noCupsd() || noIppeveprinter(),
+  timeout,
+}, async (t) => {
+  const { box, printer } = await hallWithFinisher(t);
+  const defaults = { color: "monochrome", sides: "two-sided-long-edge", options: { paperType: "stationery-letterhead" } } as const;
+  await box.client.call("PUT /api/v1/queues/{queue}", {
+    params: { queue: "school" },
+    body: { mode: "pull", printers: ["hall"], defaults },
+  });
+  const cups = await startCupsServer();
+  t.after(() => cups.close());
+  const env = { ...process.env, CUPS_SERVER: `127.0.0.1:${cups.port}` };
+  await untilRuns("lpstat", ["-h", env.CUPS_SERVER, "-r"], /is running/);
+  const script = await (await fetch(new URL("/add/school/quoin.sh", box.ready.http))).text();
+  await run("sh", ["-c", script], { env });
+  const { stdout: dialog } = await run("lpoptions", ["-p", "quoin-school", "-l"], { env });
+  assert.match(dialog, /\*StationeryLetterhead.*\*Gray.*\*DuplexNoTumble/s);
+
+  const folder = await mkdtemp(join(tmpdir(), "quoin-options-"));
+  t.after(() => removeDirectory(folder));
+  await writeFile(join(folder, "letter.pdf"), testDocument("Letter"));
+  const choices = ["InputSlot=Tray2", "StapleLocation=DualPortrait", "FoldType=Half"].flatMap((choice) => ["-o", choice]);
+  await run("lp", ["-U", "amelie", "-d", "quoin-school", ...choices, join(folder, "letter.pdf")], { env });
+  await pricedJobs(box, 1);
+  await release(box);
+  await printed(box);
+  const received = await receivedAttributes(printer);
+  assert.match(received["MEDIA_COL"] ?? "", /media-source=tray-2 media-type=stationery-letterhead/);
+  assert.deepEqual(
+    [received["FINISHINGS"], received["PRINT_COLOR_MODE"], received["SIDES"]],
+    ["staple-dual-left,fold-half", "monochrome", "two-sided-long-edge"],
+  );
 });
 
 test("an administrator prices card and folds and makes letterhead the default; Amélie changes her document in the portal", {
