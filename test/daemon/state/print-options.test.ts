@@ -8,7 +8,7 @@ import type { PriceName, QueueName } from "../../../daemon/domain/ids.ts";
 import { money } from "../../../daemon/domain/money.ts";
 import { comingAfter, type OwnPrices, quote, quoteCheapest, quoteFirst } from "../../../daemon/domain/price.ts";
 import { type Capabilities, leftOut, neverAsked } from "../../../daemon/domain/printing.ts";
-import type { QueueDefaults } from "../../../daemon/domain/queue-defaults.ts";
+import { defaultTicket, type QueueDefaults } from "../../../daemon/domain/queue-defaults.ts";
 import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import { optionValueLabel } from "../../../daemon/words/option-labels.ts";
 import { sentence } from "../../../daemon/words/refusals.ts";
@@ -123,6 +123,11 @@ test("a queue's defaults are options of its printers", () => {
   assert.equal(setDefaults({ color: "monochrome", options: { tray: "tray-2", staple: "staple" } }), "accepted");
   assert.equal(setDefaults({ options: { tray: "tray-9" } }), "“tray” isn't valid: one of auto, tray-1, tray-2.");
   assert.equal(setDefaults({ options: { fold: "staple" } }), "“fold” isn't valid: one of none, fold-half.");
+});
+
+test("a raw queue, which could not print in black, does not price its jobs as black", () => {
+  const defaults = { color: "monochrome" } as const;
+  assert.deepEqual([defaultTicket({ defaults }).color, defaultTicket({ defaults, raw: true }).color], ["monochrome", "auto"]);
 });
 
 test("every finish has a kind, and a name of its own in both languages", () => {
