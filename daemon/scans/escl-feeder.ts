@@ -17,13 +17,13 @@ export interface MissingPage {
 
 /** Requests for one page, by what the scanner reports meanwhile. */
 const maxTries = {
-  /** It announces a page. */
+  /** The scanner announces a page. */
   pending: 90,
-  /** It is at work. Where its feeder is empty, the last sheet may still be inside. */
+  /** The scanner is at work. Where its feeder is empty, the last sheet may still be inside. */
   busy: 30,
   /** Its status means little: see `isFeeding` and `hidesLatePages`. */
   unreliable: 10,
-  /** It reports nothing left to do. Brother's do so for a moment between two sheets. */
+  /** The scanner reports nothing left to do. Brother's do so for a moment between two sheets. */
   idle: 3,
 } as const;
 

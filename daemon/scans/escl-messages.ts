@@ -28,7 +28,7 @@ export interface ScannerAbilities {
   readonly platen?: ScanSource;
   readonly feeder?: ScanSource;
   readonly duplex?: ScanSource;
-  /** Where paper that is narrower than the feeder lies in it: Left, Center or Right. */
+  /** Position of paper that is narrower than the feeder: Left, Center or Right. */
   readonly feederPosition?: string;
 }
 

@@ -32,7 +32,7 @@ const provisionalMs = {
   /** A TIFF may get further pages. */
   openEnded: 15_000,
   temporary: 60_000,
-  /** It may be resumed or sent again, and goes nowhere by itself anyway. */
+  /** A broken file may be resumed or sent again, and goes nowhere by itself anyway. */
   cut: 5 * 60_000,
 } as const;
 

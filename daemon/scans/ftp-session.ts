@@ -208,7 +208,7 @@ export class FtpSession {
     return [530, "Wrong name or password"];
   }
 
-  /** Whatever folder a scanner was told to use is there. */
+  /** Any folder that a scanner was told to use is there. */
   #enter(path: string, folder: FtpFolder): Reply {
     const entry = folder.find(path);
     if (path.length > maxLineBytes || (entry ? entry.kind !== "folder" : mustBeCreated(path))) return [550, "No such folder"];

@@ -62,7 +62,7 @@ export interface ScanPdfOptions {
 /** More than the PDF needs for a page beside its picture. */
 const pageOverheadBytes = 1024;
 
-/** Where the pages break off, or there is no room for the next one, those that came are a whole PDF. */
+/** Writes the PDF. Where the pages break off, or there is no room for the next one, those that came are a whole PDF. */
 export async function* scanPdf(pages: AsyncIterable<Uint8Array>, options: ScanPdfOptions): AsyncGenerator<Uint8Array> {
   const iterator = pages[Symbol.asyncIterator]();
   try {

@@ -23,7 +23,7 @@ const endMarks: Readonly<Partial<Record<DocumentFormat, string>>> = {
 /** Says whether a file of this format shows by its last bytes that it is whole. */
 export const hasEndMark = (format: DocumentFormat): boolean => endMarks[format] !== undefined;
 
-/** Where the connection breaks, what came is kept. */
+/** Stores a document. Where the connection breaks, what came is kept. */
 export async function receiveScan(document: AsyncIterable<Uint8Array>, arriving: ArrivingScan): Promise<ReceivedScan | Refusal> {
   let start: Buffer = Buffer.alloc(0);
   let end: Buffer = Buffer.alloc(0);

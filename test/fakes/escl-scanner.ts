@@ -38,11 +38,11 @@ export interface ScannerModel {
   readonly centersPaper?: boolean;
   /** While a page is late it reports to be idle with an empty feeder, as Brother's MFC-L2710DW reports its feeder. */
   readonly hidesLatePages?: boolean;
-  /** It lists its jobs in ScannerStatus, as HP's do. */
+  /** Lists its jobs in ScannerStatus, as HP's do. */
   readonly listsJobs?: boolean;
   /** Its feeder is ScannerAdfProcessing until the job is deleted, as Kyocera's are after the last page. */
   readonly staysProcessing?: boolean;
-  /** It takes jobs with `Host: localhost` only, as HP's LaserJet MFP M630. */
+  /** Takes jobs with `Host: localhost` only, as HP's LaserJet MFP M630. */
   readonly needsLocalhost?: boolean;
   /** Start of the Location of a job. Xerox's B215 writes `http://[fe80`. */
   readonly origin?: string;

@@ -17,7 +17,7 @@ export class PdfLayers {
   readonly #file: PdfFile;
   readonly #catalog: PdfDict;
   readonly #layers: readonly PdfRef[];
-  /** Whether each layer is printed, by its object number. */
+  /** Print state of each layer, by its object number. */
   readonly #printed = new Map<number, boolean>();
 
   constructor(file: PdfFile, catalog: PdfDict) {

@@ -111,7 +111,7 @@ function picture(module: Module, document: HeldDocument, settings: InspectSettin
 }
 
 function drawDocument(module: Module, document: HeldDocument, settings: InspectSettings, pages: number | undefined): Drawing {
-  // Where the page tree could be read, form fields have been turned into stamps (pdf-annotations.ts).
+  // Form fields have been turned into stamps (pdf-annotations.ts), unless the page tree could not be read.
   const hasForm = pages === undefined;
   const drawn = withDocument(module, document, (opened): Drawing => {
     const count = module._FPDF_GetPageCount(opened);

@@ -32,7 +32,7 @@ async function inspect(inspection: Inspection, bytes: Uint8Array, format: Docume
   return facts;
 }
 
-/** Which pages have colour when Ghostscript draws what the box would hand it. */
+/** Finds which pages have colour when Ghostscript draws what the box would hand it. */
 async function printColors(original: Uint8Array, { needsCorrection }: DocumentFacts): Promise<boolean[]> {
   let input = original;
   if (needsCorrection) {
