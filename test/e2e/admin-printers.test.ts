@@ -68,6 +68,14 @@ test("toner, ink and paper are shown with their level, what ends is said in a wo
   await picture("admin-printers-supplies");
 });
 
+test("a printer's record says that the box makes the copies, once calibration has missed one", { skip, timeout }, async (t) => {
+  const { box } = await hall(t, { printer: { ignoresCopies: true } });
+  await box.client.call("POST /api/v1/printers/{printer}/calibration", { params: { printer: "hall" } });
+  const { page, picture } = await consoleAt(t, box, {}, "/admin/printers?open=hall");
+  await page.getByText("produits par le boîtier").waitFor();
+  await picture("admin-printer-single-copies");
+});
+
 test("a test page comes out or the reason is told, nobody pays, the log knows who asked; a printer that moved is found again", {
   skip,
   timeout,
