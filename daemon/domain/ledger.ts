@@ -113,8 +113,10 @@ export interface JobRow extends RowBase {
   /** Number of impressions that were to be printed, where fewer came out. */
   readonly expected?: number;
   readonly sheets: number;
-  /** One page on each sheet, sent two-sided: some printers count the backs. */
-  readonly blankBacks?: true;
+  /** `lone`: one page on each sheet, sent two-sided; some printers count the backs. `drawn`: they are pages of the file; all printers do. */
+  readonly blankBacks?: "lone" | "drawn";
+  /** The document could not be read: `impressions` is a placeholder. */
+  readonly uncounted?: true;
   /** Box that printed a cover sheet before it, which no other field includes. */
   readonly coverSheetAt?: BoxId;
   readonly charged: Money;

@@ -31,6 +31,8 @@ export interface ExplainedPaper extends JobPaper {
   readonly isBookedLate: boolean;
   /** Number by which the life counter was seen to move for this job. */
   readonly measured: number;
+  /** Nobody knows how many pages it had. */
+  readonly isUncounted: boolean;
   readonly coverSheetAt?: BoxId;
 }
 
@@ -46,16 +48,19 @@ export function explainedBy(row: JobRow): ExplainedPaper | undefined {
   const possible = review === "more-than-sent" ? reported : openEnded.has(review) ? (row.expected ?? 0) : 0;
   const uncharged = Math.max(0, possible - row.impressions);
   const largeSides = (place: 0 | 1): number => largeSizes.reduce((sum, size) => sum + (report?.sides[size]?.[place] ?? 0), 0);
+  const large = largeSides(0) + largeSides(1);
+  const drawnBacks = row.blankBacks === "drawn" ? Math.max(0, 2 * row.sheets - row.impressions) : 0;
   return {
     at: row.at,
-    sides: row.impressions + uncharged,
+    sides: row.impressions + uncharged + drawnBacks,
     sheets: row.sheets + uncharged,
-    large: largeSides(0) + largeSides(1),
-    duplex: row.sheets < row.impressions || row.blankBacks === true,
+    large: large === 0 ? 0 : large + drawnBacks,
+    duplex: row.sheets < row.impressions || row.blankBacks !== undefined,
     color: row.impressionsColor,
     largeColor: largeSides(1),
     isBookedLate: service !== "print",
     measured: evidence?.source === "snmp" ? reported : 0,
+    isUncounted: row.uncounted === true,
     ...(coverSheetAt === undefined ? {} : { coverSheetAt }),
   };
 }
@@ -85,11 +90,26 @@ export function unexplainedByDay(
   papers: readonly ExplainedPaper[],
   { days, box }: { readonly days: readonly number[]; readonly box: BoxId },
 ): UnexplainedPages[] {
-  const explanations = countingWays.map((way) => explain(way, papers, box));
+  const measured = withUncountedPages(papers, counted);
+  const explanations = countingWays.map((way) => explain(way, measured, box));
   const results = mostLikely(explanations, counted).map((explanation) => compare(counted, explanation, days));
   return days.map((_, day) => {
     const pages = Math.min(...results.map((result) => result[day]?.pages ?? 0));
     return { pages, color: Math.min(pages, ...results.map((result) => result[day]?.color ?? 0)) };
+  });
+}
+
+/** Gives an uncounted job all that the counter showed at its end. Of several in one interval, the first takes it. */
+function withUncountedPages(papers: readonly ExplainedPaper[], { stretches, moves = [] }: CountedPages): readonly ExplainedPaper[] {
+  const intervals = [...moves, ...stretches];
+  let takenUntil = 0;
+  return papers.map((paper) => {
+    if (!paper.isUncounted) return paper;
+    const around = intervals.find(({ since, until }) => since < paper.at && paper.at <= until);
+    if (around === undefined) return paper;
+    const measured = paper.at > takenUntil ? around.pages : 0;
+    takenUntil = Math.max(takenUntil, around.until);
+    return { ...paper, sides: 0, sheets: 0, measured };
   });
 }
 

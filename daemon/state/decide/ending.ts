@@ -40,6 +40,7 @@ export interface Ending {
     | "expected"
     | "sheets"
     | "blankBacks"
+    | "uncounted"
     | "coverSheetAt"
     | "charged"
     | "price"

@@ -64,10 +64,19 @@ const jobOf = (view: View, reservation: Reservation): Job | undefined => {
 };
 
 /** Paper beside a job's pages, for the comparison with its printer's life counter. */
-function freePaperOf(view: View, job: Job, { reservation, settlement }: EndedReservation): Pick<JobRow, "blankBacks" | "coverSheetAt"> {
+function freePaperOf(
+  view: View,
+  job: Job,
+  { reservation, settlement }: EndedReservation,
+): Pick<JobRow, "blankBacks" | "uncounted" | "coverSheetAt"> {
   if (levelOf(view.get(keys.meta)) < freePaperFrom) return {};
-  const hasBlankBacks = sidesOf(reservation.facts, reservation.ticket) !== "one-sided" && settlement.sheets === settlement.impressions;
-  return { ...(hasBlankBacks ? { blankBacks: true } : {}), ...(job.coverSheet ? { coverSheetAt: reservation.settler } : {}) };
+  const { facts, ticket, settler } = reservation;
+  const backs = facts.driver?.blankBackEvery !== undefined ? "drawn" : settlement.sheets === settlement.impressions ? "lone" : undefined;
+  return {
+    ...(backs && sidesOf(facts, ticket) !== "one-sided" ? { blankBacks: backs } : {}),
+    ...(facts.engine === "none" ? { uncounted: true } : {}),
+    ...(job.coverSheet ? { coverSheetAt: settler } : {}),
+  };
 }
 
 /** Charges a settlement, counts it in quotas and deletes the reservation. The job ends, or is held again if nothing came out. */

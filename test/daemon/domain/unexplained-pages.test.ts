@@ -27,7 +27,7 @@ const jobs = [
   [9, { sheets: 6 }],
   [4, a3(4)],
   [3, { sheets: 2, ...a3(3) }],
-  [5, { blankBacks: true }],
+  [5, { blankBacks: "lone" }],
 ] as const;
 const counters = {
   sheets: [5, 6, 4, 2, 5],
@@ -87,4 +87,16 @@ test("another box's cover sheet and the uncounted pages of a stopped job are exp
     row(day + 4, 1, { expected: 50 }),
   ];
   assert.deepEqual(pagesOf({ stretches: [move(day, 3 + 2 + 6 + 1 + 20)] }, rows), [20, 0]);
+});
+
+test("backs that a driver drew count at a printer that counts no others, and an unread job explains what came out with it", () => {
+  const rows = [
+    row(day + 10, 3, { sheets: 2 }),
+    row(day + minute + 10, 3, { sheets: 2 }),
+    row(day + 2 * minute + 10, 9, { sheets: 6, blankBacks: "drawn" }),
+    row(day + 3 * minute + 10, 1, { uncounted: true }),
+    row(day + 3 * minute + 20, 1, { uncounted: true }),
+  ];
+  const moves = [3, 3, 12, 70, 20].map((pages, i) => move(day + i * minute, pages));
+  assert.deepEqual(pagesOf({ stretches: [{ since: day, until: day + 5 * minute, pages: 108, color: 0 }], moves }, rows), [20, 0]);
 });
