@@ -24,8 +24,9 @@ export async function unexplained(deps: Deps, printer: Printer): Promise<readonl
   if (counted === undefined) return undefined;
   const [first] = counted.stretches;
   if (first === undefined) return [];
-  const papers = await deps.books.printed(namesAt(deps, device), first.since - maxCounterLagMs);
   const days = lastDays(deps.clock.now(), shownDays, deps.zone);
+  // A locked print may have been sent days before the first page came out.
+  const papers = await deps.books.printed(namesAt(deps, device), Math.min(first.since, days[0]?.from ?? 0) - maxCounterLagMs);
   const found = unexplainedByDay(counted, papers, { days: days.map(({ from }) => from), box: deps.box });
   const profile = deps.accounting.ask({ name: "price", price: printer.price });
   return days

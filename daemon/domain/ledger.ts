@@ -117,6 +117,8 @@ export interface JobRow extends RowBase {
   readonly blankBacks?: "lone" | "drawn";
   /** The document could not be read: `impressions` is a placeholder. */
   readonly uncounted?: true;
+  /** The printer keeps it until its owner types a code there. */
+  readonly lockedPrint?: true;
   /** Box that printed a cover sheet before it, which no other field includes. */
   readonly coverSheetAt?: BoxId;
   readonly charged: Money;

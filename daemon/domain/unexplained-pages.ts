@@ -27,8 +27,8 @@ export interface ExplainedPaper extends JobPaper {
   /** Sides in colour, and those of them on large paper. */
   readonly color: number;
   readonly largeColor: number;
-  /** Copies and received faxes are booked after the counter showed them, days later from a file of user codes. */
-  readonly isBookedLate: boolean;
+  /** Copies and received faxes are booked after the counter showed them, days later from a file of user codes; locked prints before. */
+  readonly booked: "on-time" | "late" | "early";
   /** Number by which the life counter was seen to move for this job. */
   readonly measured: number;
   /** Nobody knows how many pages it had. */
@@ -58,7 +58,7 @@ export function explainedBy(row: JobRow): ExplainedPaper | undefined {
     duplex: row.sheets < row.impressions || row.blankBacks !== undefined,
     color: row.impressionsColor,
     largeColor: largeSides(1),
-    isBookedLate: service !== "print",
+    booked: service !== "print" ? "late" : row.lockedPrint ? "early" : "on-time",
     measured: evidence?.source === "snmp" ? reported : 0,
     isUncounted: row.uncounted === true,
     ...(coverSheetAt === undefined ? {} : { coverSheetAt }),
@@ -73,12 +73,13 @@ export interface UnexplainedPages {
 /** Sums the count of the papers with a time after `from`, up to and with `to`. */
 type Sum = (from: number, to: number) => number;
 
+/** Counts by the time of their booking. */
+type Sums = Readonly<Record<ExplainedPaper["booked"], Sum>>;
+
+/** The ledger as a counter that runs in one way would show it. */
 interface Explanation {
-  /** Count of prints, and of what is booked late, for a counter that runs in one way. */
-  readonly prints: Sum;
-  readonly copies: Sum;
-  readonly printsColor: Sum;
-  readonly copiesColor: Sum;
+  readonly pages: Sums;
+  readonly color: Sums;
 }
 
 /**
@@ -117,14 +118,15 @@ function explain(way: CountingWay, papers: readonly ExplainedPaper[], box: BoxId
   const count = (paper: ExplainedPaper): number =>
     Math.max(countOf(way, paper), paper.measured) + (paper.coverSheetAt === undefined || paper.coverSheetAt === box ? 0 : 1);
   const color = (paper: ExplainedPaper): number => paper.color + (way.large - 1) * paper.largeColor;
-  const prints = papers.filter(({ isBookedLate }) => !isBookedLate);
-  const copies = papers.filter(({ isBookedLate }) => isBookedLate);
-  return {
-    prints: sumOf(prints, count),
-    copies: sumOf(copies, count),
-    printsColor: sumOf(prints, color),
-    copiesColor: sumOf(copies, color),
+  const sumsOf = (of: (paper: ExplainedPaper) => number): Sums => {
+    const sum = (time: ExplainedPaper["booked"]): Sum =>
+      sumOf(
+        papers.filter(({ booked }) => booked === time),
+        of,
+      );
+    return { "on-time": sum("on-time"), late: sum("late"), early: sum("early") };
   };
+  return { pages: sumsOf(count), color: sumsOf(color) };
 }
 
 function sumOf(papers: readonly ExplainedPaper[], count: (paper: ExplainedPaper) => number): Sum {
@@ -150,7 +152,8 @@ function mostLikely(explanations: readonly Explanation[], { stretches, moves = [
     ...moves.filter((move) => !stretches.some(({ since, until }) => since === move.since && until === move.until)),
   ];
   const matches = explanations.map(
-    ({ prints, copies }) => intervals.filter(({ since, until, pages }) => prints(since, until) + copies(since, until) === pages).length,
+    ({ pages: sums }) =>
+      intervals.filter(({ since, until, pages }) => sums["on-time"](since, until) + sums.late(since, until) === pages).length,
   );
   const best = Math.max(...matches);
   return explanations.filter((_, i) => matches[i] === best);
@@ -158,8 +161,8 @@ function mostLikely(explanations: readonly Explanation[], { stretches, moves = [
 
 function compare(counted: CountedPages, explanation: Explanation, days: readonly number[]): UnexplainedPages[] {
   const periods = periodsOf(counted, days);
-  const pages = leftOver(periods, "pages", explanation.prints, explanation.copies);
-  const color = leftOver(periods, "color", explanation.printsColor, explanation.copiesColor);
+  const pages = leftOver(periods, "pages", explanation.pages);
+  const color = leftOver(periods, "color", explanation.color);
   return days.map((_, day) => ({ pages: pages.get(day) ?? 0, color: color.get(day) ?? 0 }));
 }
 
@@ -186,17 +189,23 @@ function periodsOf({ stretches, watchedSince = 0 }: CountedPages, days: readonly
   return periods;
 }
 
-/** Goes back from the newest day: copies that a day has no pages for were made before it. */
-function leftOver(periods: readonly Period[], of: "pages" | "color", prints: Sum, copies: Sum): ReadonlyMap<number, number> {
+/** Copies that a day has no pages for were made before it; locked prints that it has no pages for come out after it. */
+function leftOver(periods: readonly Period[], of: "pages" | "color", sums: Sums): ReadonlyMap<number, number> {
   const left = new Map<number, number>();
   let spareCopies = 0;
   let nextSince = Number.POSITIVE_INFINITY;
   for (const period of periods.toReversed()) {
-    const beyondPrints = Math.max(0, period[of] - prints(period.since, period.until));
-    const booked = spareCopies + copies(period.since, nextSince);
+    const beyondPrints = Math.max(0, period[of] - sums["on-time"](period.since, period.until));
+    const booked = spareCopies + sums.late(period.since, nextSince);
     left.set(period.day, Math.max(0, beyondPrints - booked));
     spareCopies = Math.max(0, booked - beyondPrints);
     nextSince = period.since;
+  }
+  let lockedOut = 0;
+  for (const { day, until } of periods) {
+    const collected = Math.min(left.get(day) ?? 0, sums.early(0, until) - lockedOut);
+    left.set(day, (left.get(day) ?? 0) - collected);
+    lockedOut += collected;
   }
   return left;
 }

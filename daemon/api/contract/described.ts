@@ -104,6 +104,7 @@ const jobRow = z.object({
   sheets: z.int(),
   blankBacks: z.enum(["lone", "drawn"]).exactOptional(),
   uncounted: z.literal(true).exactOptional(),
+  lockedPrint: z.literal(true).exactOptional(),
   coverSheetAt: words,
   charged: moneyOut,
   price: money,

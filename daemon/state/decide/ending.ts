@@ -41,6 +41,7 @@ export interface Ending {
     | "sheets"
     | "blankBacks"
     | "uncounted"
+    | "lockedPrint"
     | "coverSheetAt"
     | "charged"
     | "price"

@@ -2,6 +2,7 @@
 // again keeps the resolve keys of its attempts, and takes them along when it ends: its absence then says that no attempt can commit.
 import { assert } from "../../domain/bug.ts";
 import { type Account, capture, left, owing, post } from "../../domain/account.ts";
+import { hasBlankBacks } from "../../domain/blank-backs.ts";
 import { sidesOf } from "../../domain/document.ts";
 import { defined } from "../../domain/defined.ts";
 import { takenFromGrants } from "../../domain/grant.ts";
@@ -15,7 +16,7 @@ import { countingOf } from "../../domain/printing.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Hold, Reservation, Resolution } from "../../domain/reservation.ts";
 import { savingsOfPart } from "../../domain/saving.ts";
-import { type Settlement, settlementOf } from "../../domain/settlement.ts";
+import { type Settlement, settlementOf, isLockedPrint } from "../../domain/settlement.ts";
 import type { User } from "../../domain/user.ts";
 import { isDueWithPrints, vatIn } from "../../domain/vat.ts";
 import type { Command, SettlementAnswer } from "../commands.ts";
@@ -68,13 +69,14 @@ function freePaperOf(
   view: View,
   job: Job,
   { reservation, settlement }: EndedReservation,
-): Pick<JobRow, "blankBacks" | "uncounted" | "coverSheetAt"> {
+): Pick<JobRow, "blankBacks" | "uncounted" | "lockedPrint" | "coverSheetAt"> {
   if (levelOf(view.get(keys.meta)) < freePaperFrom) return {};
   const { facts, ticket, settler } = reservation;
-  const backs = facts.driver?.blankBackEvery !== undefined ? "drawn" : settlement.sheets === settlement.impressions ? "lone" : undefined;
+  const backs = hasBlankBacks(facts, ticket) ? "drawn" : settlement.sheets === settlement.impressions ? "lone" : undefined;
   return {
     ...(backs && sidesOf(facts, ticket) !== "one-sided" ? { blankBacks: backs } : {}),
-    ...(facts.engine === "none" ? { uncounted: true } : {}),
+    ...(facts.original?.uncounted ? { uncounted: true } : {}),
+    ...(isLockedPrint(reservation) ? { lockedPrint: true } : {}),
     ...(job.coverSheet ? { coverSheetAt: settler } : {}),
   };
 }

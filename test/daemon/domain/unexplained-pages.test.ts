@@ -100,3 +100,8 @@ test("backs that a driver drew count at a printer that counts no others, and an 
   const moves = [3, 3, 12, 70, 20].map((pages, i) => move(day + i * minute, pages));
   assert.deepEqual(pagesOf({ stretches: [{ since: day, until: day + 5 * minute, pages: 108, color: 0 }], moves }, rows), [20, 0]);
 });
+
+test("a locked print explains its pages on the day on which it is collected, once", () => {
+  const rows = [row(day - 60 * minute, 4, { lockedPrint: true }), row(day + 60 * minute, 6, { lockedPrint: true })];
+  assert.deepEqual(pagesOf({ stretches: [move(day, 4), move(2 * day, 26)] }, rows), [0, 20]);
+});
