@@ -31,7 +31,7 @@ export interface ExplainedPaper extends JobPaper {
   readonly booked: "on-time" | "late" | "early";
   /** Number by which the life counter was seen to move for this job. */
   readonly measured: number;
-  /** Nobody knows how many pages it had. */
+  /** The number of its pages is unknown. */
   readonly isUncounted: boolean;
   readonly coverSheetAt?: BoxId;
 }

@@ -8,7 +8,7 @@ import { type Clock, systemClock } from "../../../../../daemon/runtime/clock.ts"
 
 interface Counter {
   readonly unit: LifeCount["unit"];
-  /** What the front of a sheet adds, its printed back, and its blank back. */
+  /** Counts for the front of a sheet, its printed back, and its blank back. */
   readonly adds: readonly [front: number, back: number, blank: number];
   readonly a3: 1 | 2;
 }
