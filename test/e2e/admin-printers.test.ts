@@ -8,7 +8,7 @@ import { needs } from "../setup/tools.ts";
 import { noIppeveprinter, startIppeveprinter } from "../fakes/ippeveprinter.ts";
 import { startFakePrinter } from "../fakes/printer.ts";
 import { startPjlPrinter } from "../fakes/pjl-printer.ts";
-import { endedJobs, hallConfig } from "./box-process.ts";
+import { endedJobs, hallConfig, until } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
 import { consoleAt } from "./console.ts";
 import { hall, ownHall, sharedHall } from "./hall.ts";
@@ -195,8 +195,27 @@ test("one click switches a queue, another takes it back", { skip, timeout }, asy
   await box.client.call("PUT /api/v1/printers/{printer}", { params: { printer: "attic" }, body: { uri: "folder:/attic" } });
   const body = { mode: "pull" as const, printers: ["hall", "attic"] };
   await box.client.call("PUT /api/v1/queues/{queue}", { params: { queue: "school" }, body });
-  await page.getByText("Les autres choix demandent une seule imprimante.").waitFor();
-  assert.ok(await page.getByRole("radio", { name: "directe" }).isDisabled(), "the box would refuse it");
+  await page.getByRole("row", { name: /attic/ }).waitFor();
+  await page.getByRole("radiogroup", { name: "Quand imprimer les documents de school" }).getByText("directe").click();
+  await page.getByText("Le boîtier choisit une imprimante prête").waitFor();
+  await until("the pool", async () => (await mode())[0] === "direct" || undefined);
+  await picture("admin-queue-pool");
+  await box.client.call("PUT /api/v1/queues/{queue}", { params: { queue: "school" }, body });
+});
+
+test("an administrator gives a printer its accounting code, and the test page carries it", { skip, timeout }, async (t) => {
+  const { box, printer } = await hall(t, { printer: { accountingCodes: ["4711"] } });
+  const { page, picture } = await consoleAt(t, box, {}, "/admin/printers?open=hall");
+  await page.getByRole("button", { name: "Avancé" }).click();
+  await page.getByLabel("Code de comptabilité").selectOption("xerox");
+  await page.getByLabel("Code de l'imprimante", { exact: true }).fill("4711");
+  await page.getByText("Pages de test et de garde gardent le code de l'imprimante").scrollIntoViewIfNeeded();
+  await picture("admin-printer-accounting");
+  await page.getByRole("button", { name: "Enregistrer et tester" }).click();
+  const params = { printer: "hall" };
+  await until("the code", async () => (await box.client.call("GET /api/v1/printers/{printer}", { params })).accounting);
+  await box.client.call("POST /api/v1/printers/{printer}/test-page", { params });
+  assert.equal(printer.paper.length, 1);
 });
 
 test("other networks find the queues by lines for a name server, shown ready to copy", { skip, timeout }, async (t) => {

@@ -15,6 +15,7 @@ const heavyFiles: Readonly<Record<string, number>> = {
   "test/e2e/printers.test.ts": 60,
   "test/e2e/same-report.test.ts": 55,
   "test/e2e/members.test.ts": 50,
+  "test/e2e/print-server-classes.test.ts": 50,
   "test/e2e/elsewhere.test.ts": 50,
   "test/e2e/scans.test.ts": 45,
   "test/e2e/peers.test.ts": 45,
