@@ -14,7 +14,7 @@ import type { Delivery } from "../printing/jobs/delivery.ts";
 import type { Pools } from "../printing/jobs/pools.ts";
 import type { PrinterMonitor } from "../printing/printers/printer-monitor.ts";
 import type { DocumentStream } from "../printing/documents/document-stream.ts";
-import type { Incoming, Intake, Submission } from "../printing/jobs/intake.ts";
+import type { RequestDocuments, Intake, Submission } from "../printing/jobs/intake.ts";
 import type { Releases } from "../printing/jobs/release.ts";
 import type { Stops } from "../printing/jobs/stops.ts";
 import { createBoundedQueue } from "../runtime/bounded-queue.ts";
@@ -139,13 +139,7 @@ export function createPrintService(parts: PrintServiceParts): PrintService {
     return password === undefined ? submission : { ...submission, pin: await pins.run(() => parts.hashSecret(password)) };
   };
 
-  const separated =
-    (queue: QueueName | undefined, format: string, stream: DocumentStream): Incoming =>
-    async () =>
-      queue !== undefined && accounting.ask({ name: "queue", queue })?.raw
-        ? { first: stream }
-        : separateDocuments(stream, format as DocumentFormat);
-
+  const separated = separating(accounting);
   const present = (user: User | undefined): User | undefined => (user && isPresent(user, clock.now()) ? user : undefined);
 
   return {
@@ -209,6 +203,15 @@ export function createPrintService(parts: PrintServiceParts): PrintService {
     },
   };
 }
+
+/** Separates the documents of a request, except on a raw queue, which changes no byte. */
+const separating =
+  (accounting: Pick<Accounting, "ask">) =>
+  (queue: QueueName | undefined, format: string, stream: DocumentStream): RequestDocuments =>
+  async () =>
+    queue !== undefined && accounting.ask({ name: "queue", queue })?.raw
+      ? { first: stream }
+      : separateDocuments(stream, format as DocumentFormat);
 
 const endedView = ({ job, state, endedAt, impressions }: EndedJob): JobView => ({
   ...{ job, state, endedAt, impressions },

@@ -4,7 +4,7 @@
 export const codeMakes = ["ricoh", "kyocera", "xerox", "sharp", "konica-minolta", "other"] as const;
 export type CodeMake = (typeof codeMakes)[number];
 
-/** How the jobs of a printer get their code. */
+/** The setting by which the jobs of a printer get their code. */
 export interface PrinterAccounting {
   readonly make: CodeMake;
   /** Jobs carry the copier code of the person who pays. The printer's own code is then for prints without a payer. */

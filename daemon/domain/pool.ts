@@ -19,7 +19,7 @@ export interface PoolCandidate {
   /** Jobs that print or wait there. */
   readonly load: number;
   readonly price: Money;
-  /** It has printed the document before this one, of the same client's job. */
+  /** The printer has printed the document before this one, of the same client's job. */
   readonly hasEarlierDocument: boolean;
 }
 

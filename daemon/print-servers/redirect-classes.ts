@@ -45,7 +45,7 @@ export interface Selection {
   readonly classes: readonly CupsClass[];
 }
 
-/** What the server has, without the queues that only forward for a class. */
+/** Reads the server's queues and classes, without the queues that only forward for a class. */
 export async function readServer({ cups, directory, record }: RedirectDeps): Promise<Selection> {
   const forwarders = new Set([...record.classes.values()].map(({ forwarder }) => forwarder));
   const queues = await cupsQueues(cups, directory);

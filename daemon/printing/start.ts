@@ -152,19 +152,9 @@ export async function startPrinting(parts: PrintingParts): Promise<Printing> {
   const reads = inspection.formats(); // while the spool is looked through
   shutdown.add("deletions", () => deletions.finish());
   const pools = new Pools({ accounting, releases, monitor });
-  const arrivals = new Arrivals({
-    accounting,
-    spool,
-    releases,
-    pools,
-    inspect: inspection.inspect,
-    answers: (printer) => monitor.conditions().find(({ name }) => name === printer)?.state !== "unreachable",
-    recorded: (job) => intake.settled(job),
-    ...{ clock, log: log.child("arrivals"), box },
-    zone: config.timeZone,
-    isLeaving: (job) => deletions.has(job),
-    marksTwice: () => config.spool.markSentTwice,
-  });
+  const arrivals: Arrivals = arrivalsOf(parts, { spool, releases, pools, monitor, deletions, inspect: inspection.inspect }, (job) =>
+    intake.settled(job),
+  );
   const intake = createIntake({ spool, clock, random, box, log: log.child("intake"), accepted: (job, why) => arrivals.accepted(job, why) });
   shutdown.add("intake", () => {
     intake.stop();
@@ -191,6 +181,25 @@ export async function startPrinting(parts: PrintingParts): Promise<Printing> {
     ...{ ...simulated, selfTest: () => selfTest(inspection, conversion) },
     giveWay: () => giveWay(inspection, clock),
   };
+}
+
+function arrivalsOf(
+  { accounting, box, clock, config, log }: PrintingParts,
+  { monitor, deletions, ...printing }: Pick<Printing, "spool" | "releases" | "pools" | "monitor" | "deletions" | "inspect">,
+  recorded: (job: JobId) => void,
+): Arrivals {
+  return new Arrivals({
+    ...printing,
+    accounting,
+    answers: (printer) => monitor.conditions().find(({ name }) => name === printer)?.state !== "unreachable",
+    recorded,
+    clock,
+    log: log.child("arrivals"),
+    box,
+    zone: config.timeZone,
+    isLeaving: (job) => deletions.has(job),
+    marksTwice: () => config.spool.markSentTwice,
+  });
 }
 
 function inspectionOf({ config, clock, log, shutdown }: PrintingParts): Inspection {

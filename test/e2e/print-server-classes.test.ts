@@ -100,7 +100,7 @@ test("a class that was stopped half-way is finished by a second run, and goes ba
   const { west, cups, quoin, lp, saved } = await startSite(t, place);
   const before = await saved();
   await quoin("redirect", "floor");
-  // As after a stop between the new queue and the change of members.
+  // Recreates the state after a stop between the new queue and the change of members.
   for (const member of ["east", "west"]) await cups("lpadmin", "-p", member, "-c", "floor");
   await cups("lpadmin", "-p", "floor-quoin", "-r", "floor");
   await quoin("redirect", "floor");

@@ -50,7 +50,6 @@ function Price({ value, change }: { readonly value: string | null; readonly chan
 export function PrinterForm({ printer, done, anew }: Props) {
   const { say } = useWords();
   const [naming, setNaming] = useState({ name: printer?.name ?? "", title: printer?.title ?? "" });
-  const { name } = naming;
   const [uri, setUri] = useState(printer?.uri ?? "");
   const [price, setPrice] = useState<string | null>(printer?.price ?? null);
   const [comment, setComment] = useState(printer?.comment ?? "");
@@ -64,7 +63,7 @@ export function PrinterForm({ printer, done, anew }: Props) {
   const { mutate, data, error, isPending } = useAct(
     async (seen: number) => {
       const answer = await ask("PUT /api/v1/printers/{printer}", {
-        params: { printer: name },
+        params: { printer: naming.name },
         body: {
           uri,
           title: titleOf(naming),
@@ -84,7 +83,7 @@ export function PrinterForm({ printer, done, anew }: Props) {
       setVersion(answer.printer.version);
       setKnown(answer.printer.snmp);
       setSnmp(undefined);
-      if (answer.sentence === undefined) done?.(name);
+      if (answer.sentence === undefined) done?.(naming.name);
     },
   );
   return (

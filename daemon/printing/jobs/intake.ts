@@ -95,7 +95,7 @@ export interface RecoveryResult {
 type TakenJob = Job & { readonly document: JobDocument };
 
 /** The one document of a request, or a function that finds several in it. It is called once the request has its place among the uploads. */
-export type Incoming = DocumentStream | (() => Promise<SentDocuments>);
+export type RequestDocuments = DocumentStream | (() => Promise<SentDocuments>);
 
 /** Jobs of several documents that are remembered for a cancellation; the oldest are forgotten first. */
 const maxRememberedJobs = 2_000;
@@ -133,7 +133,7 @@ export class Intake {
   }
 
   /** Print-Job. `announced`: the document's size, where the client said it; refused early when there is no room for it. */
-  submit(submission: Submission, format: DocumentFormat, incoming: Incoming, announced?: number): Promise<Job | Refusal> {
+  submit(submission: Submission, format: DocumentFormat, incoming: RequestDocuments, announced?: number): Promise<Job | Refusal> {
     if (submission.queue.closed) return Promise.resolve(closed(submission));
     return this.#counted(submission.sender, async () => {
       const { first, further, cover } = typeof incoming === "function" ? await incoming() : { first: incoming };
@@ -174,7 +174,7 @@ export class Intake {
   }
 
   /** Send-Document. One document a job; without bytes it only closes. Answers the job as it is now. */
-  async receive(id: JobId, format: DocumentFormat, incoming: Incoming, last: boolean): Promise<Job | Refusal> {
+  async receive(id: JobId, format: DocumentFormat, incoming: RequestDocuments, last: boolean): Promise<Job | Refusal> {
     const job = this.#open.get(id)?.job;
     if (!job) return this.#notOpen(id);
     return this.#counted(job.sender, () => this.#exclusively(id, (open) => this.#receive(open, format, incoming, last)));
@@ -274,7 +274,7 @@ export class Intake {
     }
   }
 
-  async #receive(open: OpenJob, format: DocumentFormat, incoming: Incoming, last: boolean): Promise<Job | Refusal> {
+  async #receive(open: OpenJob, format: DocumentFormat, incoming: RequestDocuments, last: boolean): Promise<Job | Refusal> {
     const { first, further, cover } = typeof incoming === "function" ? await incoming() : { first: incoming };
     const { start, document } = await peek(first, 1);
     if (!this.#open.has(open.job.id)) return this.#notOpen(open.job.id);
