@@ -1,0 +1,74 @@
+// Originals at printers of each protocol: what arrives, a locked print, and a file that prints more than the box counted.
+import assert from "node:assert/strict";
+import { type TestContext, test } from "node:test";
+import { startLpdServer } from "../fakes/lpd-server.ts";
+import { startPjlPrinter } from "../fakes/pjl-printer.ts";
+import { startFakePrinter } from "../fakes/printer.ts";
+import { needs } from "../setup/tools.ts";
+import { hallConfig, printJob, type TestBox } from "./box-process.ts";
+import { hall, printed } from "./hall.ts";
+
+const skip = needs("gs");
+const exit = "\x1b%-12345X";
+const twoPages = `%!PS\n${"72 500 300 200 rectfill showpage\n".repeat(2)}`;
+const driverFile = (...lines: string[]): string =>
+  `${exit}@PJL JOB\n${lines.map((line) => `@PJL ${line}\n`).join("")}@PJL ENTER LANGUAGE=POSTSCRIPT\n${twoPages}${exit}@PJL EOJ\n${exit}`;
+
+/** A box whose direct queue `copier` is tied to a PostScript driver and the printer at this address. */
+async function tiedBox(t: TestContext, uri: string): Promise<{ box: TestBox; send: (file: string) => Promise<number> }> {
+  const { box } = await hall(t, { box: { config: `${hallConfig}printers:\n  ports: [${new URL(uri).port}]\n` } });
+  await box.quoin("printer", "add", "copier", "--uri", uri);
+  const queue = await box.quoin("queue", "add", "copier", "--printer", "copier", "--trust", "127.0.0.1", "--driver", "Copier PS");
+  const send = (file: string) =>
+    printJob(String(queue["uri"]), Buffer.from(file, "latin1"), "amelie", "Essay", [], "application/postscript");
+  return { box, send };
+}
+
+test("a file that prints 500 pages for 2 is cancelled, is a finding, and its sender's next file is converted", { skip }, async (t) => {
+  const printer = await startFakePrinter({ pages: 500, pageMs: 20 });
+  t.after(() => printer.close());
+  const { box, send } = await tiedBox(t, printer.uri);
+  await send(driverFile('SET USERCODE="1001"'));
+  const [row] = await printed(box);
+  assert.deepEqual([row?.ended, row?.charged, row?.review], ["aborted", 1_000, "more-than-sent"]);
+  assert.equal(printer.documents[0]?.toString("latin1"), driverFile('SET USERCODE="1001"'));
+  assert.ok(printer.paper.length < 500, `${printer.paper.length} sides came out`);
+  const { findings } = await box.client.call("GET /api/v1/findings", {});
+  assert.match(findings.find(({ code }) => code === "overrun")?.sentence ?? "", /pages for a file of amelie that had 2\./);
+
+  await send(driverFile('SET USERCODE="1002"'));
+  await printed(box, 2);
+  assert.match(printer.documents[1]?.toString("latin1") ?? "", /^%PDF-/);
+  await box.quoin("queue", "forgive", row?.job ?? "");
+  assert.deepEqual(await box.quoin("queue", "overruns"), { overruns: [] });
+});
+
+test("a locked print is charged as the box counted it, though nothing has come out", { skip }, async (t) => {
+  const printer = await startPjlPrinter({ pages: 2 });
+  t.after(() => printer.close());
+  const { box, send } = await tiedBox(t, `socket://127.0.0.1:${printer.port}`);
+  await send(driverFile("SECUREJOB", 'SET JOBPASSWORD2="4001"'));
+  const [row] = await printed(box);
+  assert.deepEqual([row?.ended, row?.charged, row?.verified, printer.paper.length], ["completed", 1_000, false, 0]);
+  assert.ok(printer.commands.includes('SET JOBPASSWORD2="4001"'));
+});
+
+test("by LPD an original arrives without its harmful lines, and with the printer's code where it has none", { skip }, async (t) => {
+  const server = await startLpdServer();
+  t.after(() => server.close());
+  const { box, send } = await tiedBox(t, `lpd://127.0.0.1:${server.port}/lp?takes=POSTSCRIPT`);
+  await send(driverFile("SET TRAY=TRAY2", ...Array.from({ length: 500 }, () => "DEFAULT PAPER=A3")));
+  assert.equal((await printed(box))[0]?.charged, 1_000);
+  assert.equal(server.jobs[0]?.document.toString("latin1"), driverFile("SET TRAY=TRAY2"));
+
+  await box.client.call("PUT /api/v1/printers/{printer}", {
+    params: { printer: "copier" },
+    body: { uri: `lpd://127.0.0.1:${server.port}/lp?takes=POSTSCRIPT`, accounting: { make: "ricoh", code: "77" } },
+  });
+  await send(driverFile("SET TRAY=TRAY1"));
+  await send(driverFile('SET USERCODE="1001"'));
+  await printed(box, 3);
+  const [, coded, own] = server.jobs.map(({ document }) => document.toString("latin1"));
+  assert.match(coded ?? "", /TRAY1\n@PJL SET USERCODE="77"\r\n@PJL ENTER/);
+  assert.equal(own, driverFile('SET USERCODE="1001"'));
+});
