@@ -117,7 +117,7 @@ export type PackedFacts = Omit<DocumentFacts, "pages"> & {
 export interface OriginalFacts {
   /** Name of the queue's driver; absent: the queue was raw. */
   readonly driver?: string;
-  /** How the file prints by itself. */
+  /** Ticket that the file's own commands make. */
   readonly own: Ticket;
   /** The job's ticket when it arrived at a raw queue, which ignores its clients' options. */
   readonly sent?: Ticket;

@@ -1,4 +1,4 @@
-// What a printer driver wrote into a file besides its pages.
+// Commands and choices that a printer driver wrote into a file besides its pages.
 import type { Finish } from "./finishes.ts";
 
 /** Options that only the printer of a driver carries out. They are lost when the box converts the file. */

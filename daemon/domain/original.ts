@@ -20,7 +20,7 @@ import { defaultTicket } from "./queue-defaults.ts";
 import { driverLanguages, type QueueDriver } from "./queue-driver.ts";
 import { isRefusal, type Refusal } from "./refusal.ts";
 
-/** How an original is printed. */
+/** Plan for printing an original. */
 export interface OriginalPlan {
   /** No byte is changed. Otherwise the commands of `removedCommands` are taken out. */
   readonly raw?: true;
@@ -165,7 +165,7 @@ export function lostOptions({ driver = {} }: PackedFacts, wanted: Ticket, printe
   return (driver.options ?? []).filter((option) => !isKept[option]);
 }
 
-/** What a person reads before printing: where the print differs from the document, and from what its driver asked for. */
+/** Lists, for the person who is about to print, where the print differs from the document, and from what its driver asked for. */
 export function omissionsOf(
   { original, lost = [] }: Pick<Quote, "original" | "lost">,
   facts: PackedFacts,

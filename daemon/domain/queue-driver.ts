@@ -4,12 +4,12 @@ import type { PrinterName } from "./ids.ts";
 /** Languages of drivers whose files a box counts. */
 export const driverLanguages = ["application/postscript", "application/pdf", "application/vnd.hp-PCL", "application/vnd.hp-PCLXL"] as const;
 
-/** What a driver says of its printers: black only; colour; colour, and grey when they are told so. */
+/** Colour of a driver's printers: black only; colour; colour, and grey when they are told so. */
 export const driverColors = ["black", "color", "color-or-gray"] as const;
 
 /** The driver to which a queue is tied. */
 export interface QueueDriver {
-  /** As people know it, such as the PPD's `NickName`. */
+  /** Name that people know, such as the PPD's `NickName`. */
   readonly name: string;
   readonly language: (typeof driverLanguages)[number];
   /** Absent: the printers' own capabilities count. */

@@ -3,7 +3,7 @@ import type { RemovedCommand } from "../domain/driver-file.ts";
 import { driverLanguages, type QueueDriver } from "../domain/queue-driver.ts";
 import { type DriverTrial, trialPages } from "./driver-output.ts";
 
-/** What the box found in a trial document. */
+/** Result of the box's inspection of a trial document. */
 export interface TrialInspection {
   readonly impressions: number;
   readonly removed: readonly RemovedCommand[];

@@ -25,7 +25,7 @@ export interface OriginalDeliveryParts extends AccountingCodeDeps {
 }
 
 type Order = Parameters<Deliver>[0];
-type Following = Parameters<Deliver>[3];
+type DeliveryControls = Parameters<Deliver>[3];
 
 export function deliverOriginals(parts: OriginalDeliveryParts): Deliver {
   const { accounting, conversion, send, convert } = parts;
@@ -71,8 +71,8 @@ function ordersFor(reservation: Reservation, { gray }: OriginalPlan, makeModel: 
 
 async function stopAtOverrun(
   reservation: Reservation,
-  following: Following,
-  send: (following: Following) => Promise<Evidence>,
+  following: DeliveryControls,
+  send: (following: DeliveryControls) => Promise<Evidence>,
 ): Promise<Evidence> {
   if (reservation.facts.original?.uncounted) return send(following);
   const limit = maxExplainedCount(expectedPagesOf(reservation));

@@ -27,12 +27,12 @@ export function checkOriginals(view: View, { driver, raw, printers }: Queue, giv
   return stranger && refuse("bad-input", { field: "driver", detail: "not-in-queue", name: stranger.name });
 }
 
-/** For the audit log: the way in which a queue passes originals. */
+/** Tells the audit log in which way a queue passes originals. */
 export const originalsNote = ({ driver, raw }: Queue): string => (driver ? `, originals of ${driver.name}` : raw ? ", raw" : "");
 
-/** How a job is printed at one printer. */
+/** The way in which a job is printed at one printer. */
 export interface PrintWay {
-  /** As it is printed and charged. */
+  /** The ticket that is printed and charged. */
   readonly ticket: Ticket;
   /** Absent: the printer gets the pages alone, converted where it needs that. */
   readonly original?: OriginalPlan;
@@ -85,7 +85,7 @@ export function mayRuleChange({ mode }: Queue, facts: PackedFacts, ticket: Ticke
   return !(mode === "tracked" && facts.original && way.lost?.includes("locked-print"));
 }
 
-/** What people are told of the way with the price. */
+/** The part of the way that people are told with the price. */
 export const wayInQuote = ({ original, lost = [] }: PrintWay): Pick<Quote, "original" | "lost"> =>
   original ? { original: true } : lost.length > 0 ? { lost } : {};
 

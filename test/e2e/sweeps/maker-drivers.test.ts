@@ -77,7 +77,7 @@ async function print({ at }: CupsServer, { name, options, sink }: Queue, hasFail
   return until(`the job of ${name}`, arrived, jobMs).catch(() => "");
 }
 
-/** What is wrong with the print through the box; undefined: nothing. */
+/** Says what is wrong with the print through the box; undefined: nothing. */
 async function faultOf(box: TestBox, server: CupsServer, queue: Queue, before: string): Promise<string | undefined> {
   const stuck = async () => (await heldJobs(box)).find((job) => job.queue === queue.name && job.problem !== undefined);
   const after = await print(server, queue, async () => (await stuck()) !== undefined);

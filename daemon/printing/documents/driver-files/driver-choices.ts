@@ -22,7 +22,7 @@ const staplePlaces: readonly (readonly [choice: RegExp, finish: Finish])[] = [
 
 /** Finds the finish that an option in capitals orders by a choice other than its default. */
 export function finishOfOption(name: string, choice: string): Finish | undefined {
-  // These say what is installed.
+  // Such names say what is installed.
   if (/^(?:OPT|KO)/.test(name)) return undefined;
   if (/^(?:[A-Z]{0,3}STAPLER?|STAPLELOCATION|STAPLEOPTION|STAPLEJOB|STPL)$/.test(name) || (name === "FINISH" && choice === "STAPLE"))
     return staplePlaces.find(([place]) => place.test(choice))?.[1] ?? "staple";

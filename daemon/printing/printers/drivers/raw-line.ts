@@ -32,7 +32,7 @@ export class RawLine {
   able: PjlAbilities | undefined;
   /** Says whether the printer has answered since the start; undefined: not asked yet. */
   talks: boolean | undefined;
-  /** It is never asked anything: label printers and tills print the question. */
+  /** The printer is never asked anything: label printers and tills print the question. */
   isMute = false;
   /** State reported by the job that it has from this box. */
   job: PrinterStatus | undefined;
