@@ -213,6 +213,8 @@ export class PrinterMonitor {
 
   /** Asks one printer how it is, now. */
   async again(name: PrinterName): Promise<void> {
+    // A job may end after the box has stopped and closed its store.
+    if (this.#closing.signal.aborted) return;
     const printer = this.#parts.accounting.ask({ name: "printer", printer: name });
     if (printer) await this.#visit(printer);
   }

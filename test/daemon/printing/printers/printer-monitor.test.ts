@@ -67,7 +67,7 @@ async function stage(t: TestContext, uri: string, snmpPort?: number, { clock = s
   });
   const spool = { read: () => assert.fail("nothing is sent"), clearDelivery: async () => undefined };
   const releases = new Releases({ accounting, spool, deliver: delivery.deliver, clock: systemClock, log: quiet, box });
-  return { world, monitor, delivery, releases, hold, sent };
+  return { world, accounting, monitor, delivery, releases, hold, sent };
 }
 
 /** Address without a listener. */
@@ -134,6 +134,14 @@ test("a box that stops does not wait for a silent printer, nor call it unreachab
   const { monitor } = await stage(t, `ipp://127.0.0.1:${port}/ipp/print`, undefined, { clock: new ManualClock() });
   await monitor.round();
   assert.equal(monitor.condition(hall).state, "unknown");
+});
+
+test("a job that ends after the box has stopped reads nothing from its store", async (t) => {
+  const { monitor, accounting } = await stage(t, await printerAt(t, {}));
+  monitor.close();
+  const ask = t.mock.method(accounting, "ask");
+  await monitor.again(hall);
+  assert.equal(ask.mock.callCount(), 0);
 });
 
 test("a printer on record from before is asked about each format in the first round", async (t) => {
