@@ -6,7 +6,11 @@ import { startPjlPrinter } from "../fakes/pjl-printer.ts";
 import { startFakePrinter } from "../fakes/printer.ts";
 import { needs } from "../setup/tools.ts";
 import { hallConfig, printJob, type TestBox } from "./box-process.ts";
-import { hall, printed } from "./hall.ts";
+import { browserTestMs, sizes } from "./browser.ts";
+import { consoleAt } from "./console.ts";
+import { hall, pricedJobs, printed } from "./hall.ts";
+import { screenAt } from "./kiosk-screen.ts";
+import { amelieAt } from "./portal-person.ts";
 
 const skip = needs("gs");
 const exit = "\x1b%-12345X";
@@ -43,6 +47,47 @@ test("a file that prints 500 pages for 2 is cancelled, is a finding, and its sen
   assert.deepEqual(await box.quoin("queue", "overruns"), { overruns: [] });
 });
 
+test("the console says what originals risk and clears an overrun; portal and terminal say what a conversion loses", {
+  skip: skip || needs("chromium-headless-shell"),
+  timeout: browserTestMs,
+}, async (t) => {
+  const printer = await startFakePrinter({ pages: 500, pageMs: 20 });
+  t.after(() => printer.close());
+  const { box, send } = await tiedBox(t, printer.uri);
+  await send(driverFile());
+  await printed(box);
+  const admin = await consoleAt(t, box, { language: "en" }, "/admin/queues");
+  await admin.page.getByText(/pages for a file of amelie that had 2\./).waitFor();
+  await admin.picture("originals-overrun");
+  await admin.page.getByRole("button", { name: "Clear" }).click();
+  await admin.page.getByText("More pages than counted").waitFor({ state: "detached" });
+  await admin.page.goto(new URL("/admin/queues?open=copier", box.ready.http).href);
+  await admin.page.getByRole("button", { name: "Advanced" }).click();
+  await admin.page.getByText(/A crafted file can show the box one page and print 500/).scrollIntoViewIfNeeded();
+  await admin.picture("originals-queue-form");
+  await admin.page.setViewportSize(sizes.phone);
+  await admin.page.getByText(/A crafted file/).scrollIntoViewIfNeeded();
+  await admin.picture("originals-queue-form-390");
+  await admin.page.getByRole("radio", { name: "Convert them" }).click();
+  await admin.page.getByRole("button", { name: "Save" }).click();
+  await admin.page.getByRole("dialog").waitFor({ state: "detached" });
+  const { queues } = await box.client.call("GET /api/v1/queues", {});
+  assert.equal(queues.find(({ name }) => name === "copier")?.driver, undefined);
+
+  const locked = driverFile('SET USERCODE="1001"', "SECUREJOB", 'SET JOBPASSWORD2="4001"');
+  await printJob(box.ready.ipp, Buffer.from(locked, "latin1"), "amelie", "Sujet", [], "application/postscript");
+  await pricedJobs(box, 1);
+  const portal = await amelieAt(t, box, { size: "phone" });
+  await portal.page.getByText(/sans le code utilisateur du pilote/).waitFor();
+  await portal.picture("originals-portal-390", true);
+  const screen = await screenAt(t, box, { size: sizes.kiosk });
+  await screen.page.getByRole("heading", { name: /Présentez votre carte/ }).waitFor();
+  await screen.card();
+  await screen.press(/^Imprimer/);
+  await screen.page.getByText(/sans demander le PIN du pilote/).waitFor();
+  await screen.picture("originals-terminal");
+});
+
 test("a locked print is charged as the box counted it, though nothing has come out", { skip }, async (t) => {
   const printer = await startPjlPrinter({ pages: 2 });
   t.after(() => printer.close());
@@ -51,6 +96,19 @@ test("a locked print is charged as the box counted it, though nothing has come o
   const [row] = await printed(box);
   assert.deepEqual([row?.ended, row?.charged, row?.verified, printer.paper.length], ["completed", 1_000, false, 0]);
   assert.ok(printer.commands.includes('SET JOBPASSWORD2="4001"'));
+});
+
+test("a locked print that an IPP printer holds for its PIN is charged, and is not cancelled there", { skip }, async (t) => {
+  const printer = await startFakePrinter({ waitsForPin: true });
+  t.after(() => printer.close());
+  const { box, send } = await tiedBox(t, printer.uri);
+  await send(driverFile("SECUREJOB", 'SET JOBPASSWORD2="4001"'));
+  const [row] = await printed(box);
+  assert.deepEqual([row?.ended, row?.charged, row?.verified], ["completed", 1_000, false]);
+  assert.deepEqual(
+    printer.jobs.map(({ state }) => state),
+    ["pending-held"],
+  );
 });
 
 test("by LPD an original arrives without its harmful lines, and with the printer's code where it has none", { skip }, async (t) => {

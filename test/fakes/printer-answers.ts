@@ -65,6 +65,8 @@ export interface FakePrinterOptions {
   readonly leavesAside?: readonly string[];
   /** Deletes every job whose `job-accounting-user-id` is not among these, as a Xerox with accounting does (OpenPrinting/cups, issue 1361). */
   readonly accountingCodes?: readonly string[];
+  /** Holds every job for its PIN, with the state and reason of PWG 5100.11. */
+  readonly waitsForPin?: boolean;
   /** Told when the first byte of a document is there. */
   readonly firstByte?: () => void;
   /** Supplies, in its own words. */

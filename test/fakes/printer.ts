@@ -211,7 +211,8 @@ export async function startFakePrinter(options: FakePrinterOptions = {}): Promis
     job.bytes = document.length;
     job.pages = options.pages ?? countPages(document);
     job.maxCopies = maxCopiesMade(options, document);
-    engine.start(job);
+    if (options.waitsForPin) job.reasons = ["job-password-wait"];
+    else engine.start(job);
   };
 
   const listen = async (): Promise<Server> => {

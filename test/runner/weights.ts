@@ -25,6 +25,7 @@ const heavyFiles: Readonly<Record<string, number>> = {
   "test/e2e/stop.test.ts": 35,
   "test/e2e/senders.test.ts": 35,
   "test/e2e/print-options.test.ts": 30,
+  "test/e2e/originals.test.ts": 45,
   "test/e2e/visits.test.ts": 30,
   "test/e2e/years-alone.test.ts": 20,
   "test/e2e/timeline-elsewhere.test.ts": 20,

@@ -22,6 +22,7 @@ import { removeLeavers } from "../../../daemon/privacy/leavers.ts";
 import { createLog } from "../../../daemon/runtime/log.ts";
 import type { Command, CommandName, Outcome } from "../../../daemon/state/commands.ts";
 import { breaches } from "../../../daemon/state/invariants.ts";
+import { ownLevel } from "../../../daemon/state/levels.ts";
 import { recordsOf } from "../../../daemon/state/records.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 import { incarnation, openPlace } from "../books/keeping.ts";
@@ -159,7 +160,7 @@ test("people with money, with a late movement, or whom their directory still has
 test("nobody goes who was closed since a box was heard last: it may still tell of their prints", async () => {
   const here = await opened("away");
   await here.must({ name: "add-join-token", by, hash: "h" });
-  const facts = { boxName: "annex", fingerprint: "f", serial: "1", addresses: [], version: "1", level: 2 };
+  const facts = { boxName: "annex", fingerprint: "f", serial: "1", addresses: [], version: "1", level: ownLevel };
   const annex = "annex" as BoxId;
   await here.must({ name: "join-box", by, hash: "h", box: annex, ...facts });
   await here.leave(zoe);

@@ -63,7 +63,9 @@ for (const engine of ["auto", "pdfium", "poppler"] as const) {
           assert.equal(found.refused, made.refused);
           return;
         }
-        assert.deepEqual({ ...found, engine: "any" }, made.facts);
+        const { raster, ...facts } = found;
+        assert.deepEqual({ ...facts, engine: "any" }, made.facts);
+        assert.equal(raster?.dpi, made.format === "image/pwg-raster" || made.format === "image/urf" ? 100 : undefined);
         if (made.format === "application/pdf" && engine !== "auto") assert.equal(found.engine, engine);
       });
     }

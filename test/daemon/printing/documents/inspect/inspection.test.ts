@@ -109,7 +109,7 @@ test("poppler ends with the inspector that started it", { skip: !hasPoppler || !
 test("plain bytes have no name: a large document leaves nothing behind, even after kill −9", async () => {
   const inspection = inspectionWith({ inspectors: 1 });
   const before = scratchFiles();
-  const bytes = new Uint8Array(40 * 1024 * 1024);
+  const bytes = Buffer.alloc(40 * 1024 * 1024, "%PDF-1.4\n");
   const looking = inspection.inspect("application/pdf", () => stalled(bytes), bytes.length);
   for (let life = 0; life < 2; life++) {
     const inspector = await eventually(() => inspection.inspectors()[0]);
@@ -196,7 +196,7 @@ test("a document too large to hold is refused before a byte is read, a raster is
 
 test("a document longer than it was said to be is refused by the inspector", async () => {
   const inspection = narrow;
-  const bytes = new Uint8Array(50_000);
+  const bytes = Buffer.alloc(50_000, "%PDF-1.4\n");
   const found = await inspection.inspect("application/pdf", () => whole(bytes), 10);
   assert.ok(isRefusal(found) && found.refused === "document-too-large");
 });
