@@ -1,4 +1,4 @@
-// Report for people on a test file: a line of counts and times, each failure in full, and what a failing process wrote.
+// Report for people on a test file: a line of counts and times, each failure in full, and what a failing process or a sweep wrote.
 import type { FileResult } from "./results.ts";
 import type { TestRecord } from "./record.ts";
 
@@ -17,7 +17,8 @@ export function fileReport({ file, passed, skipped, failures }: FileResult, reco
   ];
   const untold = errors.length === 0 ? failures.map((failure) => `✖ ${failure}`) : errors;
   const summary = `${failures.length === 0 ? "✔" : "✖"} ${file} (${[...counts, ...times].join(", ")})`;
-  const wrote = failures.length > 0 && output.trim() !== "" ? ["  its process wrote:", indented(output.slice(-shownCharacters))] : [];
+  const isShown = failures.length > 0 || file.includes("/sweeps/");
+  const wrote = isShown && output.trim() !== "" ? ["  its process wrote:", indented(output.slice(-shownCharacters))] : [];
   return `${[...untold, summary, ...wrote].join("\n")}\n`;
 }
 

@@ -1,5 +1,6 @@
 // Takes over the makers' own drivers, drawn by a seed from every make: each prints through the box what it printed without it and is
-// counted right, or is left alone with a reason. QUOIN_TEST_SEED and QUOIN_TEST_DRIVERS choose others, or another number of them.
+// counted right, or is left alone with a reason. QUOIN_TEST_SEED draws others, QUOIN_TEST_DRIVERS another number of them, and
+// QUOIN_TEST_DRIVER_NAMES only those whose file matches this expression.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { readFile, writeFile } from "node:fs/promises";
@@ -19,6 +20,7 @@ const run = promisify(execFile);
 const skip = noCupsd() || needs("openprinting-ppds", "python3", "gs");
 const seed = Number(process.env["QUOIN_TEST_SEED"] ?? 1);
 const count = Number(process.env["QUOIN_TEST_DRIVERS"] ?? 200);
+const only = new RegExp(process.env["QUOIN_TEST_DRIVER_NAMES"] ?? "");
 const jobMs = 180_000;
 
 /** Draws from each make in turn, so that one with eight drivers is tried as well as one with a thousand. */
@@ -26,12 +28,15 @@ function draw(names: readonly string[]): readonly string[] {
   const chance = new Chance(seed);
   const makes = [...Map.groupBy(names, (name) => name.split("/")[0]).values()];
   const drawn: string[] = [];
-  while (drawn.length < count) for (const make of makes) if (make.length > 0) drawn.push(...make.splice(chance.below(make.length), 1));
+  while (drawn.length < Math.min(count, names.length))
+    for (const make of makes) if (make.length > 0) drawn.push(...make.splice(chance.below(make.length), 1));
   return drawn.slice(0, count);
 }
 
 const wantedChoices: readonly (readonly [option: RegExp, choice: RegExp])[] = [
-  [/^(?:InputSlot|MediaType|OutputBin|UserCode|K[mM]Manag\w+|JCLMJOBMANAGERCODE|DeptCode)$/, /./],
+  // Some drivers print on one side from the manual feed.
+  [/^InputSlot$/, /^(?!.*Manual)/],
+  [/^(?:MediaType|OutputBin|UserCode|K[mM]Manag\w+|JCLMJOBMANAGERCODE|DeptCode)$/, /./],
   [/^(?:KC|Km|AR|JCLAR|OC|OK|JCL)?Stapl(?:e|eLocation|eJob|ing)$/, /./],
   [/^(?:JobType|BRJobHold|JCLCDPType)$/, /^(?:LockedPrint|Private|Confidential)$/],
   [/^Duplex$/, /^DuplexNoTumble$/],
@@ -85,7 +90,8 @@ async function faultOf(box: TestBox, server: CupsServer, queue: Queue, before: s
   const missing = firstMissing(settingsOf(before), settingsOf(after));
   if (missing !== undefined) return `lost ${missing.slice(0, 80)}`;
   const row = await until("the charge", async () => (await endedJobs(box)).find((each) => each.queue === queue.name), jobMs);
-  const wanted = /\) HP-PCL XL|\x1b\*r/.test(before) ? [6, 8] : [6];
+  // PCL's blank backs count. Some of Samsung's drivers draw both copies and also order two of them, with or without a box.
+  const wanted = /\) HP-PCL XL|\x1b\*r/.test(before) ? [6, 8, ...(before.includes("@PJL SET COPIES=2") ? [12, 16] : [])] : [6];
   return wanted.includes(row.impressions) && row.ended === "completed" ? undefined : `${row.ended} with ${row.impressions} sides for 6`;
 }
 
@@ -95,7 +101,7 @@ test(`${count} drivers of seed ${seed} print as before, or are left alone`, { sk
   const server = await startPrintServer([]);
   t.after(() => server.close());
   await writeFile(server.at("essay.pdf"), testDocument("Essay"));
-  const drivers = draw(await listMakerDrivers());
+  const drivers = draw((await listMakerDrivers()).filter((name) => only.test(name)));
   const queues: Queue[] = [];
   for (const [i, path] of (await unpackMakerDrivers(drivers, server.at("tmp"))).entries()) {
     const sink = sinks[i % sinks.length] as SocketSink;
@@ -128,7 +134,7 @@ test(`${count} drivers of seed ${seed} print as before, or are left alone`, { sk
   });
   const isCounted = ({ driver }: Queue): boolean => !/\/(?:PXL|PCL5)\//.test(driver);
   const [all, kept] = [queues.filter(isCounted).length, leftAlone.filter(isCounted).length];
-  console.log(`taken over: ${count - leftAlone.length} of ${count}; of PostScript and PDF drivers ${all - kept} of ${all}`);
+  console.log(`taken over: ${queues.length - leftAlone.length} of ${queues.length}; of PostScript and PDF drivers ${all - kept} of ${all}`);
   assert.deepEqual(faults, []);
   assert.ok(kept * 10 <= all, `${kept} of ${all} PostScript and PDF drivers were left alone`);
 });

@@ -28,7 +28,10 @@ export function settingsInComments(text: string): DocumentCommands {
   };
 }
 
-/** Runs before the file, and notes its requests in global memory, which no `restore` takes back. Lasting changes do nothing, as in an original. */
+/**
+ * Runs before the file, and notes its requests in global memory, which no `restore` takes back. Lasting changes do nothing, as in an original.
+ * Ghostscript is not told the colour model, a change of which can make it fail later. OKI's drivers ask for both sides only if a tray is known.
+ */
 export const recordRequests = `
 currentglobal true setglobal globaldict begin
 /OwnWishes 16 dict def
@@ -42,13 +45,16 @@ OwnHooks /setpagedevice {
       1 index type dup /integertype eq exch /booleantype eq or and
       { OwnWishes 3 1 roll put } { pop pop } ifelse
     } ifelse
-  } forall } if
+  } forall
+    dup /ProcessColorModel known { dup length dict copy dup /ProcessColorModel undef } if
+  } if
   systemdict /setpagedevice get exec
 } bind put
 end setglobal
 /setpagedevice OwnHooks /setpagedevice get def
 statusdict /setduplexmode { OwnWishes exch /Duplex exch put } bind put
 statusdict /settumble { OwnWishes exch /Tumble exch put } bind put
+statusdict /papertray 0 put
 /serverdict << /exitserver { pop end } >> def
 /startjob { pop pop false } def
 /setsystemparams { pop } def

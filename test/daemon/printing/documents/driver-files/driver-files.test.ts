@@ -200,5 +200,8 @@ test("PostScript is counted without its printer's procedures, with its grey and 
   const copy = `${page.repeat(3)}showpage\n`;
   const duplex = "serverdict begin 0 exitserver statusdict begin true setduplexmode end\n";
   assert.deepEqual(await inspect(duplex + copy + copy), [8, "two-sided-long-edge", undefined, 4]);
+  const fromKnownTray = "<< /Duplex statusdict /papertray 2 copy known { get exec 4 ne } { pop pop false } ifelse >> setpagedevice\n";
+  const grayByString = "<< /ProcessColorModel (DeviceGray) >> setpagedevice\n";
+  assert.deepEqual(await inspect(`${fromKnownTray}save ${grayByString}${page}restore\n`), [1, "two-sided-long-edge", true, undefined]);
   assert.equal(await inspect(`${resident}${page}nonsense\n`), "document-damaged");
 });
