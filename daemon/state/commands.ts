@@ -1,5 +1,4 @@
 // Commands: every act that changes the replicated state. A command carries facts and identities, never a decision.
-import type { PrinterAccounting } from "../domain/accounting-code.ts";
 import type { CountedPrint } from "../domain/counted-print.ts";
 import type { Ticket } from "../domain/document.ts";
 import type { BoxRecord, BoxRole, InvitedBox } from "../domain/box.ts";
@@ -13,13 +12,11 @@ import type {
   BoxId,
   CommandId,
   JobId,
-  PriceName,
   PrinterName,
   ProviderName,
   QueueName,
   ReservationId,
   SourceName,
-  TerminalName,
   UserId,
 } from "../domain/ids.ts";
 import type { IdentityProvider, ProvenSignIn } from "../domain/identity-provider.ts";
@@ -29,13 +26,10 @@ import type { Actor } from "../domain/ledger.ts";
 import type { NoticeLevel, NoticeDefaults, NoticeEvent } from "../domain/message.ts";
 import type { Money } from "../domain/money.ts";
 import type { HoldPeriod } from "../domain/period.ts";
-import type { PriceChange, PriceProfile } from "../domain/price.ts";
-import type { Capabilities, OpeningHours, Printer, Queue, SnmpReader, Terminal } from "../domain/printing.ts";
 import type { Alert } from "../domain/alert.ts";
 import type { IncidentTexts } from "../domain/mail-order.ts";
 import type { PushAddress } from "../domain/push-address.ts";
 import type { ReportMail } from "../domain/report-mail.ts";
-import type { CardForm, ReaderProfiles } from "../domain/reader-profile.ts";
 import type { Quota, QuotaOwner } from "../domain/quota.ts";
 import type { Refusal } from "../domain/refusal.ts";
 import type { Reservation, ReservationAnswer } from "../domain/reservation.ts";
@@ -51,16 +45,15 @@ import type { CopierCommandTypes } from "./copier-commands.ts";
 import type { IntegrationCommandTypes } from "./integration-commands.ts";
 import type { MoneyCommandTypes } from "./money-commands.ts";
 import type { OrderCommandTypes } from "./order-commands.ts";
+import type { PrinterCommandTypes } from "./printer-commands.ts";
 import type { ScanCommandTypes } from "./scan-commands.ts";
 import type { SeenVersion } from "./seen-version.ts";
-
-/** One or the other, or neither. */
-type PageEvidence = Pick<Printer, "evidence" | "countsNothing">;
 
 /** Name → [what it carries, what it answers]. */
 export interface CommandTypes
   extends MoneyCommandTypes,
     OrderCommandTypes,
+    PrinterCommandTypes,
     CopierCommandTypes,
     ScanCommandTypes,
     IntegrationCommandTypes,
@@ -311,51 +304,6 @@ export interface CommandTypes
   "confirm-message": [{ user: UserId; message: string }, { done: true }];
   /** A release that was refused, for the history of whose job it is. */
   "record-refusal": [{ job: JobId; printer: PrinterName; refusal: Refusal }, { done: true }];
-
-  /**
-   * Adds or changes a printer. A field that is not given stays as it is. `snmp`: "none": as the box's settings say. Measurements come with
-   * a printer that was removed and returns.
-   */
-  "set-printer": [
-    {
-      printer: PrinterName;
-      uri: string;
-      price?: PriceName;
-      title?: string;
-      comment?: string;
-      snmp?: SnmpReader | "none";
-      /** Without hours: at any hour. */
-      open?: OpeningHours;
-      cleared?: boolean;
-      /** Empty: none. */
-      site?: string;
-      groups?: readonly string[];
-      pinNeeded?: boolean;
-      accounting?: PrinterAccounting | "none";
-    } & PageEvidence &
-      SeenVersion,
-    { done: true },
-  ];
-  "report-printer": [{ printer: PrinterName; capabilities?: Capabilities } & PageEvidence, { done: true }];
-  "remove-printer": [{ printer: PrinterName; usedBy: readonly QueueName[] }, { done: true }];
-  /**
-   * Adds or changes a queue. A field that is not given stays as it is; a new queue accepts named senders and reports to each client what
-   * suits it.
-   */
-  "set-queue": [{ queue: Pick<Queue, "name" | "mode" | "printers"> & Partial<Queue>; makeDefault: boolean } & SeenVersion, Queue];
-  "remove-queue": [{ queue: QueueName }, { done: true }];
-  /** Sizes that are not given stay as they are. */
-  "set-price": [{ profile: PriceChange } & SeenVersion, PriceProfile];
-  /** Refused while a printer follows it; `usedBy` are those the caller saw. */
-  "remove-price": [{ price: PriceName; usedBy: readonly PrinterName[] }, { done: true }];
-  "set-terminal": [{ terminal: Pick<Terminal, "name" | "printers"> } & SeenVersion, Terminal];
-  /** Without a form the profile is removed. */
-  "clear-overrun": [{ job: JobId }, { done: true }];
-  "set-reader-profile": [{ profile: string; form?: CardForm }, ReaderProfiles];
-  /** Removes a terminal, with the screens that are bound to it, as the caller saw them. */
-  "remove-terminal": [{ terminal: TerminalName; screens: readonly string[] }, { done: true }];
-  "add-screen": [{ terminal: TerminalName; hash: string }, { done: true }];
-  "remove-screen": [{ hash: string }, { done: true }];
 
   /** The job's record follows its acceptance; the same job twice is one job. */
   "accept-job": [{ job: Job }, Job];

@@ -3,8 +3,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Counts } from "../../../daemon/copiers/counts.ts";
 import { madeBetween, type SizeRule, tallyOf } from "../../../daemon/copiers/made-pages.ts";
-import type { TerminalName } from "../../../daemon/domain/ids.ts";
+import { refundOf, type TerminalName } from "../../../daemon/domain/ids.ts";
 import type { MoneyRow } from "../../../daemon/domain/ledger.ts";
+import { money } from "../../../daemon/domain/money.ts";
+import { isRefusal } from "../../../daemon/domain/refusal.ts";
 import { needs } from "../../setup/tools.ts";
 import { servedMachine } from "./served-copiers.ts";
 
@@ -69,6 +71,11 @@ test("A3 copies cost A3 at the terminal and in the ledger, and count as one side
       ["a3", 4_000],
     ],
   );
+  const reservation = charge.reservation ?? assert.fail("no reservation");
+  const refund = { name: "refund", by, id: refundOf(reservation), user: ann, reservation, reason: "streaks" } as const;
+  assert.ok(isRefusal(world.propose({ ...refund, amount: money(price + 100) })));
+  world.must({ ...refund, amount: money(price) });
+  assert.deepEqual(world.breaches(), []);
 });
 
 test("A3 that a rule refuses is charged and listed, and waits with its size while the box is cut off", { skip }, async (t) => {
