@@ -34,9 +34,7 @@ function draw(names: readonly string[]): readonly string[] {
 }
 
 const wantedChoices: readonly (readonly [option: RegExp, choice: RegExp])[] = [
-  // Some drivers print on one side from the manual feed.
-  [/^InputSlot$/, /^(?!.*Manual)/],
-  [/^(?:MediaType|OutputBin|UserCode|K[mM]Manag\w+|JCLMJOBMANAGERCODE|DeptCode)$/, /./],
+  [/^(?:InputSlot|MediaType|OutputBin|UserCode|K[mM]Manag\w+|JCLMJOBMANAGERCODE|DeptCode)$/, /./],
   [/^(?:KC|Km|AR|JCLAR|OC|OK|JCL)?Stapl(?:e|eLocation|eJob|ing)$/, /./],
   [/^(?:JobType|BRJobHold|JCLCDPType)$/, /^(?:LockedPrint|Private|Confidential)$/],
   [/^Duplex$/, /^DuplexNoTumble$/],
@@ -47,7 +45,8 @@ function optionsOf(ppd: string): readonly string[] {
   const chosen = [...ppd.matchAll(/^\*(?:JCL)?OpenUI \*(\w+)/gm)].flatMap(([, option = ""]) => {
     const wanted = wantedChoices.find(([name]) => name.test(option))?.[1];
     const choices = [...ppd.matchAll(new RegExp(`^\\*${option} (\\w+)[/:]`, "gm"))].map(([, choice = ""]) => choice);
-    const choice = choices.findLast((each) => wanted?.test(each));
+    const forbidsDuplex = (each: string): boolean => ppd.includes(`*UIConstraints: *${option} ${each} *Duplex DuplexNoTumble`);
+    const choice = choices.findLast((each) => wanted?.test(each) && !forbidsDuplex(each));
     return choice === undefined ? [] : [`${option}=${choice}`];
   });
   return ["-n", "2", ...["Collate=True", ...chosen].flatMap((option) => ["-o", option])];
