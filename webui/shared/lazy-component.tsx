@@ -33,9 +33,10 @@ export function lazyComponent<Props extends object>(
 }
 
 function Later<Props extends object>({ source, props }: { readonly source: Source<Props>; readonly props: Props }) {
-  const [state, setState] = useState<"coming" | "here" | "lost">("coming");
+  const [state, setState] = useState<"coming" | "here" | "lost">(source.Part ? "here" : "coming");
   useEffect(() => {
-    if (source.Part || state !== "coming") return;
+    // An early part may arrive between the render and this effect, and still needs another render.
+    if (state !== "coming") return;
     // Its sentences come after the first paint, and so does what says them.
     void allSentences()
       .then(source.load)
