@@ -79,7 +79,11 @@ test("three boxes make the same files of a report, and mail it once though the o
   const living = [0, 1, 2].filter((i) => i !== dead);
   await boxes.cut(dead);
   assert.equal(server.mails.length, 0, "the day is not over");
-  for (let passed = 0; passed <= leftS + lookS; passed += lookS) await clock.forward(boxes.at(living[0] ?? 0), lookS);
+  const nextLook = (): Promise<void> => clock.forward(boxes.at(living[0] ?? 0), lookS);
+  for (let passed = 0; passed < leftS; passed += lookS) await nextLook();
+  // A jump in the middle of a sending lets its claim expire, and another box sends again. So the last one waits for a look in vain.
+  for (let waitedS = 0; waitedS < 20 && server.mails.length === 0; waitedS++) await systemClock.sleep(1_000);
+  if (server.mails.length === 0) await nextLook();
   const { text } = await server.mail();
   assert.match(text, new RegExp(`departments-${today}-${today}\\.csv`));
   await boxes.again(dead);
