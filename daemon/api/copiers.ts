@@ -154,16 +154,16 @@ function chosenProfile(
 }
 
 /** Counters by people's codes show that the copier asks for them, so no trial copies are needed. Their columns show what it counts. */
-async function learnFromFile({ accounting, clock, box }: Deps, copier: Copier, { rows }: CounterFile, by: Actor): Promise<void> {
+async function learnFromFile({ accounting, clock, box, log }: Deps, copier: Copier, { rows }: CounterFile, by: Actor): Promise<void> {
   const { name } = copier;
   const trial = { at: clock.now(), made: 0, counted: 0 };
   const saved = copier.trial ? copier : await accounting.propose({ name: "set-copier", by, copier: { name, trial } });
   const found = { features: featuresOf(rows[0]?.counts ?? {}) };
   if (isRefusal(saved) || JSON.stringify(found) === JSON.stringify(saved.found)) return;
-  // The pages are taken already. A box that is cut off reports with its next file.
+  // The file's pages are booked whether this succeeds or not. The next file reports the counters again.
   await accounting
     .propose({ name: "report-copier", by: { kind: "box", name: box }, copier: name, version: saved.version ?? 1, found })
-    .catch(() => undefined);
+    .catch((error: unknown) => log.warn("a copier's counters were not recorded", { copier: name, error }));
 }
 
 const unreadParts = ({ unreadColumns, unreadCodes }: CounterFile): Partial<Omit<CounterFile, "rows">> =>

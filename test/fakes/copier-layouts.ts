@@ -110,7 +110,7 @@ const ricoh = (counts: PlayedCounts): Values =>
     ],
   );
 
-/** The short table has only what the panel shows. */
+/** Canon's counter tables. The shorter one has only the counters that the machine's panel shows. */
 const canon = (counts: PlayedCounts, scanned = counts.scan): Values => ({
   ...table(
     "1.11.1.3.1",

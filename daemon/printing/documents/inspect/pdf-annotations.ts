@@ -15,7 +15,7 @@ export interface PageBox {
 export interface PageAnnotations {
   /** The page's annotations for a reader that prints it. */
   readonly printed: readonly PdfValue[];
-  /** Ghostscript would print the original annotations otherwise. */
+  /** `printed` differs from the original annotations in a way that changes what Ghostscript prints. */
   readonly isRepaired: boolean;
   /** The printed ones that have an appearance, each as a plain stamp. */
   readonly stamps: readonly PdfDict[];
